@@ -20,6 +20,7 @@ import io.holdfast.spi.cluster.AddParams;
 import io.holdfast.spi.cluster.Adder;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.ipfs.IpfsConnector;
+import io.holdfast.spi.ipfs.ReferenceUpload;
 import io.holdfast.spi.monitor.Monitor;
 import io.holdfast.spi.placement.Allocator;
 import io.holdfast.spi.rpc.RpcEndpoint.StreamHandler;
@@ -34,12 +35,14 @@ import io.holdfast.testkit.node.TestNode;
 import io.holdfast.testkit.parts.TestParts;
 import io.holdfast.testkit.placement.FakeMonitor;
 import io.holdfast.testkit.tracker.MapState;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -48,6 +51,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is added through one peer reaches the daemons of all. */
 class AddAcrossPeersTest {
@@ -93,7 +98,7 @@ class AddAcrossPeersTest {
 
     private Cid add(AddParams params) {
         try (Adder adder = core.add(params, output::add)) {
-            get(adder.file("f"));
+            get(adder.file("f", "/data/f"));
             get(adder.data(ByteBuffer.wrap(CONTENT)));
             get(adder.endFile());
             return get(adder.finish());
@@ -114,6 +119,49 @@ class AddAcrossPeersTest {
         assertThat(get(ipfs.getBlock(root))).isEqualTo(ByteBuffer.wrap(rpc.blocks(OTHER).get(root)));
         assertThat(state.get(root)).hasValueSatisfying(p -> assertThat(p.allocations()).isEmpty());
         assertThat(output).singleElement().satisfies(o -> assertThat(o.allocations()).containsExactly(SELF, OTHER, THIRD));
+    }
+
+    private static AddParams noCopy(PinOptions options, String format, boolean shard) {
+        return new AddParams(options, "", "", "sha2-256", format, 0, false, false, shard, false, false, true, false);
+    }
+
+    /** Lets the daemon take uploads by reference. Their method of this name fails. */
+    private void referring(String failing) {
+        ClassLoader loader = getClass().getClassLoader();
+        Object upload = Proxy.newProxyInstance(loader, new Class<?>[] {ReferenceUpload.class},
+                (p, method, args) -> method.getName().equals(failing)
+                        ? CompletableFuture.failedFuture(new ClusterException.Invalid(failing)) : CompletableFuture.completedFuture(null));
+        parts.with(IpfsConnector.class, (IpfsConnector) Proxy.newProxyInstance(loader, new Class<?>[] {IpfsConnector.class},
+                (p, method, args) -> method.getName().equals("uploadByReference")
+                        ? CompletableFuture.completedFuture(upload) : method.invoke(ipfs, args)));
+    }
+
+    @Test
+    void withNocopyTheOthersGetRawLeaves() {
+        rpc.take(OTHER).take(THIRD);
+        referring("");
+        assertThat(state.get(add(noCopy(PinOptions.DEFAULT, "", false)))).isPresent();
+        assertThat(rpc.blocks(OTHER).keySet()).hasSize(13).filteredOn(cid -> cid.codec() == Cid.RAW).hasSize(12);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"put", "endFile", "end"})
+    void nocopyDoesNotGoOnWithoutTheOwnDaemon(String failing) {
+        rpc.take(OTHER).take(THIRD);
+        referring(failing);
+        assertThatThrownBy(() -> add(noCopy(PinOptions.DEFAULT, "", false))).hasMessage(failing);
+        assertThat(output).isEmpty();
+    }
+
+    @Test
+    void nocopyIsRefusedWhereItCannotWork() {
+        parts.with(Monitor.class, new FakeMonitor().free(SELF, 1).free(OTHER, 2));
+        PinOptions d = PinOptions.DEFAULT;
+        PinOptions elsewhere = new PinOptions(1, 1, "", d.mode(), 0, List.of(OTHER), d.expireAt(), d.metadata(), null, null);
+        Map.of("expected kubo", noCopy(d, "", false), "format=car", noCopy(d, "car", false), "shard=true", noCopy(d, "", true),
+                "expected this peer", noCopy(elsewhere, "", false))
+                .forEach((text, params) -> assertThatThrownBy(() -> add(params)).isInstanceOf(ClusterException.Invalid.class)
+                        .hasMessageContainingAll("nocopy", text));
     }
 
     @Test

@@ -31,6 +31,15 @@ public interface Adder extends AutoCloseable {
     /** A file begins at this path; its bytes follow. */
     CompletionStage<Void> file(String path);
 
+    /**
+     * As {@link #file(String)}, for an add with {@link AddParams#noCopy()}.
+     *
+     * @param location the absolute path at which the daemon beside this peer finds the file; empty = unknown
+     */
+    default CompletionStage<Void> file(String path, String location) {
+        return file(path);
+    }
+
     /** More bytes of the file; they may be reused when the stage completes. */
     CompletionStage<Void> data(ByteBuffer bytes);
 

@@ -1,6 +1,7 @@
 package io.holdfast.spi.ipfs;
 
 import io.holdfast.model.Cid;
+import io.holdfast.model.ClusterException;
 import io.holdfast.model.IpfsId;
 import io.holdfast.model.IpfsPin;
 import io.holdfast.model.IpfsPinStatus;
@@ -98,6 +99,16 @@ public interface IpfsConnector {
         // who implements this interface may keep the bytes that it is given
         return CompletableFuture.completedFuture(BlockUpload.ofEach((cid, data) ->
                 putBlock(cid, ByteBuffer.allocate(data.remaining()).put(data.duplicate()).flip())));
+    }
+
+    /**
+     * Begins an upload that refers to files and does not copy them. Fails with {@code Invalid} if the daemon cannot do that, as by default.
+     *
+     * @param chunker how the caller cuts the files, such as {@code size-262144}
+     */
+    default CompletableFuture<ReferenceUpload> uploadByReference(String chunker) {
+        return CompletableFuture.failedFuture(new ClusterException.Invalid(
+                "nocopy: the IPFS node of this peer cannot refer to files: expected kubo with its filestore enabled"));
     }
 
     /** The bytes of this block. */

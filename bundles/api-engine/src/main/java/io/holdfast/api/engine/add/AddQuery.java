@@ -34,6 +34,10 @@ public record AddQuery(AddParams params, boolean stream, boolean keepsMode, bool
         boolean keepsMode = q.bool("preserve-mode", false);
         boolean keepsTime = q.bool("preserve-mtime", false);
         boolean keeps = keepsMode || keepsTime;
+        boolean noCopy = q.bool("nocopy", false);
+        if (keeps && noCopy) {
+            throw new ClusterException.Invalid("nocopy: found true, expected false: its raw leaves keep neither mode nor time");
+        }
         boolean hasRawLeaves = q.bool("raw-leaves", cidVersion > 0 && !keeps);
         if (keeps && hasRawLeaves) {
             throw new ClusterException.Invalid("raw-leaves: found true, expected false: a raw leaf keeps neither mode nor time");
@@ -41,7 +45,7 @@ public record AddQuery(AddParams params, boolean stream, boolean keepsMode, bool
         AddParams params = new AddParams(options, layout, or(q.get("chunker"), AddParams.DEFAULT.chunker()),
                 hash, format, cidVersion,
                 hasRawLeaves, q.bool("wrap-with-directory", false), q.bool("shard", false),
-                q.bool("progress", false), q.bool("local", false), q.bool("nocopy", false), q.bool("no-pin", false),
+                q.bool("progress", false), q.bool("local", false), noCopy, q.bool("no-pin", false),
                 q.bool("only-hash", false), dag(q));
         return new AddQuery(params, stream, keepsMode, keepsTime);
     }

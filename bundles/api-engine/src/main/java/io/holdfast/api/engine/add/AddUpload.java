@@ -210,7 +210,7 @@ public final class AddUpload implements ReadListener {
             tellAbout(next);
         }
         return switch (next.kind()) {
-            case FILE -> adder.file(next.path());
+            case FILE -> query.params().noCopy() ? adder.file(next.path(), Entry.location(parser.head())) : adder.file(next.path());
             case DIRECTORY -> adder.directory(next.path());
             case SYMLINK -> NOTHING;
         };

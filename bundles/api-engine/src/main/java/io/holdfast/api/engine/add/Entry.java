@@ -36,6 +36,12 @@ public record Entry(Kind kind, String path, EntryAbout about) {
         return new Entry(kind, path(parameters), EntryAbout.of(parameters.getOrDefault("name", "")));
     }
 
+    /** The path of a part's file on its sender's disk; empty if the head names none. Source: boxo, files/multipartfile.go. */
+    static String location(Map<String, String> head) {
+        String encoded = head.getOrDefault("abspath-encoded", "");
+        return encoded.isEmpty() ? head.getOrDefault("abspath", "") : Texts.unescape(encoded, true);
+    }
+
     private static String path(Map<String, String> parameters) {
         String extended = parameters.get("filename*");
         String name;

@@ -9,6 +9,7 @@ import io.holdfast.spi.cluster.AddParams;
 import io.holdfast.spi.cluster.DagOptions;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +45,14 @@ class AddQueryTest {
         });
         assertThatThrownBy(() -> parse("max-file-links=many")).isInstanceOf(ClusterException.Invalid.class)
                 .hasMessageContaining("max-file-links");
+    }
+
+    @Test
+    void aPartNamesItsFileForNocopy() {
+        assertThat(Entry.location(Map.of("abspath-encoded", "%2Fa+b%2B", "abspath", "/c"))).isEqualTo("/a b+");
+        assertThat(Entry.location(Map.of("abspath", "/a+100%"))).isEqualTo("/a+100%");
+        assertThat(Entry.location(Map.of())).isEmpty();
+        assertThatThrownBy(() -> parse("nocopy=true&preserve-mode=true")).hasMessageContaining("nocopy: found true");
     }
 
     @Test

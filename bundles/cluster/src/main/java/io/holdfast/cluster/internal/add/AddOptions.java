@@ -22,14 +22,16 @@ public final class AddOptions {
             refuse(p.local(), "local", "false with shard=true: each shard goes to the peers that are to hold it");
             refuse(p.noPin(), "no-pin", "false with shard=true: only its pins tell where content is that is in shards");
         }
-        refuse(p.noCopy(), "nocopy", "false: to keep a file in its place, run 'ipfs add --nocopy' beside its daemon, then pin the CID");
+        refuse(p.noCopy() && p.shard(), "nocopy", "false with shard=true: only the daemon beside this peer can refer to the files");
+        refuse(p.noCopy() && isCar(p), "nocopy", "false with format=car: a daemon cannot refer to the blocks in a CAR file");
         isOther("format", p.format(), "unixfs", "car");
         try {
             DagOptions dag = p.dag();
             CidForm cids = new CidForm(p.cidVersion(), CidForm.hashOf(p.hash()), dag.inlineLimit());
+            refuse(p.noCopy() && cids.inlineLimit() >= 0, "nocopy", "false with inline=true or hash=identity: they copy content into CIDs");
             DagShape shape = new DagShape(isOther("layout", p.layout(), "balanced", "trickle"), dag.maxFileLinks(), dag.maxDirectoryLinks(),
                     dag.maxHamtFanout());
-            return new ImportOptions(p.chunker(), cids, p.rawLeaves(), shape, EntryAttributes.NONE, p.wrap(), p.progress());
+            return new ImportOptions(p.chunker(), cids, p.rawLeaves() || p.noCopy(), shape, EntryAttributes.NONE, p.wrap(), p.progress());
         } catch (IllegalArgumentException e) {
             throw new ClusterException.Invalid(e.getMessage());
         }

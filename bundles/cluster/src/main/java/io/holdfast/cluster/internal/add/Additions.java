@@ -50,6 +50,9 @@ public final class Additions {
      * @param pin  at the end
      */
     public Adder begin(AddParams params, CompletionStage<Pin> like, PinAtEnd pin, Consumer<AddedOutput> output) {
+        if (params.noCopy()) {
+            return adder(params, () -> like.thenCompose(allocations::holders).thenCompose(to -> refer(params, to)), pin, output);
+        }
         return adder(params, () -> like.thenCompose(allocations::holders)
                 .thenCompose(to -> stream(to, params.local() ? List.of(self) : to, !AddOptions.isCar(params))), pin, output);
     }
@@ -95,10 +98,29 @@ public final class Additions {
                             }
                             return BlockTarget.failed(e);
                         });
-        return here.thenApply(own -> {
-            Map<PeerId, BlockTarget> targets = new LinkedHashMap<>();
-            to.forEach(p -> targets.computeIfAbsent(p, peer -> peer.equals(self) ? own : RemoteTarget.open(peer, peers, PATIENCE)));
-            return new BlockStreamer(allocations, targets, budget);
-        });
+        return here.thenApply(own -> streamer(allocations, to, own));
+    }
+
+    private CompletionStage<BlockOutput> refer(AddParams params, List<PeerId> holders) {
+        if (!holders.contains(self)) {
+            throw new ClusterException.Invalid(
+                    "nocopy: the content is allocated to " + holders + ": expected this peer, " + self + ", among them");
+        }
+        List<PeerId> to = params.local() ? List.of(self) : holders;
+        return ipfs.lease().thenCompose(lease -> CompletableFuture.completedFuture(lease)
+                .thenCompose(daemon -> daemon.service().uploadByReference(AddOptions.of(params).chunker()))
+                .handle((upload, e) -> {
+                    if (e != null) {
+                        lease.close();
+                        throw ClusterException.of(e);
+                    }
+                    return new ReferencedBlocks(streamer(holders, to, new LocalTarget(lease, upload, true)), self, upload);
+                }));
+    }
+
+    private BlockStreamer streamer(List<PeerId> allocations, List<PeerId> to, BlockTarget own) {
+        Map<PeerId, BlockTarget> targets = new LinkedHashMap<>();
+        to.forEach(p -> targets.computeIfAbsent(p, peer -> peer.equals(self) ? own : RemoteTarget.open(peer, peers, PATIENCE)));
+        return new BlockStreamer(allocations, targets, budget);
     }
 }

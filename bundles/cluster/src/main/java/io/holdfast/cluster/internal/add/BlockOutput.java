@@ -3,6 +3,7 @@ package io.holdfast.cluster.internal.add;
 import io.holdfast.model.Cid;
 import io.holdfast.model.PeerId;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.NullMarked;
 
@@ -28,6 +29,20 @@ public interface BlockOutput extends AutoCloseable {
      * @param limit the number of bytes that may be on their way by then
      */
     CompletionStage<Void> room(long limit);
+
+    /**
+     * The leaves of the file at this path follow.
+     *
+     * @param location where the daemon beside this peer finds the file; empty = unknown
+     */
+    default void beginFile(String path, String location) {
+        // a copy does not depend on its file
+    }
+
+    /** All leaves of the file were put. Completes when the next entry may follow. */
+    default CompletionStage<Void> endFile() {
+        return CompletableFuture.completedFuture(null);
+    }
 
     /** Completes when all blocks are stored. */
     CompletionStage<Void> finish();

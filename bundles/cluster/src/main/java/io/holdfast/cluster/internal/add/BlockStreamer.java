@@ -163,6 +163,14 @@ public final class BlockStreamer implements BlockOutput {
         return List.copyOf(failures.keySet());
     }
 
+    /** Throws the failure of this peer's daemon, if it has failed. */
+    synchronized void require(PeerId peer) {
+        Throwable failure = failures.get(peer);
+        if (failure != null) {
+            throw ClusterException.of(failure);
+        }
+    }
+
     private synchronized void tell() {
         failures.forEach((peer, e) -> LOG.warn("an add went on without {}, which has not got all of its blocks: {}", peer,
                 ClusterException.of(e).getMessage()));

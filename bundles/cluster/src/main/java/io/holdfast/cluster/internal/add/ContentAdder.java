@@ -136,8 +136,16 @@ public final class ContentAdder implements Adder {
 
     @Override
     public CompletionStage<Void> file(String path) {
+        return file(path, "");
+    }
+
+    @Override
+    public CompletionStage<Void> file(String path, String location) {
         EntryAttributes about = takeAttributes();
-        return between(path, () -> importer.file(path, about));
+        return between(path, () -> {
+            importer.file(path, about);
+            blocks.beginFile(path, location);
+        });
     }
 
     @Override
@@ -157,7 +165,7 @@ public final class ContentAdder implements Adder {
 
     @Override
     public CompletionStage<Void> endFile() {
-        return step(importer::endFile);
+        return step(importer::endFile).thenCompose(v -> blocks.endFile());
     }
 
     @Override

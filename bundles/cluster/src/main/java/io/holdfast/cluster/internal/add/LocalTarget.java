@@ -18,7 +18,7 @@ public final class LocalTarget implements BlockTarget {
     private final BlockUpload upload;
     private final boolean areOwn;
 
-    private LocalTarget(Lease<IpfsConnector> daemon, BlockUpload upload, boolean areOwn) {
+    LocalTarget(Lease<IpfsConnector> daemon, BlockUpload upload, boolean areOwn) {
         this.daemon = daemon;
         this.upload = upload;
         this.areOwn = areOwn;

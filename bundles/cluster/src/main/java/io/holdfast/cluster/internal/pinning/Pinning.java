@@ -200,7 +200,7 @@ public final class Pinning {
         }
         // the root is not known yet, but what no root could be pinned with is refused before anything is added
         CompletionStage<Pin> like = placed(new Pin(null, options, PinType.DATA, List.of(), -1, null, clock.instant()), null)
-                .thenApply(pin -> params.local() ? here(pin) : pin);
+                .thenApply(pin -> params.local() || params.noCopy() ? here(pin) : pin);
         CompletableFuture<Pin> known = like.toCompletableFuture();
         if (known.isCompletedExceptionally()) {
             throw ClusterException.of(known.handle((pin, e) -> e).join());

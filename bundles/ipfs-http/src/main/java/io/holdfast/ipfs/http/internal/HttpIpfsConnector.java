@@ -21,6 +21,7 @@ import io.holdfast.spi.ipfs.BlockUpload;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.ipfs.IpfsCounts;
 import io.holdfast.spi.ipfs.PinProgress;
+import io.holdfast.spi.ipfs.ReferenceUpload;
 import io.holdfast.spi.ipfs.RepoCapacity;
 import io.holdfast.spi.metric.MetricSink;
 import io.holdfast.spi.metric.MetricSource;
@@ -279,6 +280,12 @@ public final class HttpIpfsConnector implements IpfsConnector, MetricSource {
     @Override
     public CompletableFuture<BlockUpload> upload() {
         return uploads.begin();
+    }
+
+    @Override
+    public CompletableFuture<ReferenceUpload> uploadByReference(String chunker) {
+        return FilestoreUpload.begin(this, chunker,
+                (options, location) -> new FilestoreAdd(this, options, location, workers.callbacks(), settings.requestTimeout()));
     }
 
     /** Stores this block, which pins may wait for. */
