@@ -254,6 +254,7 @@ public final class Importer implements BlockImporter {
 
     @Override
     public void close() {
+        file.close();
         open.forEach(DirectoryBuilder::close);
     }
 

@@ -1,5 +1,6 @@
 package io.holdfast.unixfs.internal.file;
 
+import io.holdfast.model.Cid;
 import io.holdfast.unixfs.EntryAttributes;
 import io.holdfast.unixfs.ImportOptions;
 import io.holdfast.unixfs.internal.chunk.Chunker;
@@ -13,15 +14,16 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 
-/** One file after the other into a DAG, at the memory of a chunk and a few nodes. */
+/** One file after the other into a DAG, at the memory of a few chunks and nodes. */
 @NullMarked
-public final class FileBuilder {
+public final class FileBuilder implements AutoCloseable {
     private static final int FIRST_BUFFER = 16 * 1024;
     private static final byte[] EMPTY = {};
 
     private final BlockWriter out;
     private final Chunker chunker;
     private final FileLayout layout;
+    private final LeafQueue leaves;
     private final boolean trickle;
     private final boolean rawLeaves;
     /** The most bytes of a chunk, what stands before them in a block, and the length of such a block. */
@@ -42,6 +44,7 @@ public final class FileBuilder {
         this.trickle = options.shape().trickle();
         this.layout = trickle ? new TrickleLayout(out, options.shape().fileLinks()) : new BalancedLayout(out, options.shape().fileLinks());
         this.rawLeaves = options.rawLeaves();
+        this.leaves = new LeafQueue(out, layout, rawLeaves ? Cid.RAW : Cid.DAG_PB);
         this.longest = spec.longest();
         this.head = rawLeaves ? 0 : headLength(longest);
         this.full = rawLeaves ? longest : head + longest + 1 + Wire.varintLength(longest);
@@ -83,9 +86,15 @@ public final class FileBuilder {
         if (filled > 0 || !hasLeaves && !trickle) {
             leaf(hasLeaves || trickle ? EntryAttributes.NONE : attributes);
         }
+        leaves.flush();
         chunker.reset();
         hasLeaves = false;
         return layout.end(attributes);
+    }
+
+    @Override
+    public void close() {
+        leaves.close();
     }
 
     private void leaf(EntryAttributes attributes) {
@@ -106,9 +115,12 @@ public final class FileBuilder {
         filled = 0;
         complete = false;
         hasLeaves = true;
-        DagNode node = rawLeaves ? new DagNode(out.raw(block), block.length)
-                : block.length > 0 ? new DagNode(out.pb(block), block.length) : shortLeaf(bytes, attributes);
-        layout.add(new FilePart(node, bytes));
+        if (rawLeaves || block.length > 0) {
+            leaves.add(block, bytes);
+        } else {
+            leaves.flush();
+            layout.add(new FilePart(shortLeaf(bytes, attributes), bytes));
+        }
     }
 
     private DagNode shortLeaf(int bytes, EntryAttributes attributes) {

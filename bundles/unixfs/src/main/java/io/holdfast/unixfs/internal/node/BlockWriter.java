@@ -26,26 +26,34 @@ public final class BlockWriter {
 
     /** Writes a dag-pb block. */
     public Cid pb(byte[] block) {
-        return write(Cid.DAG_PB, block);
+        Cid cid = name(Cid.DAG_PB, block);
+        put(cid, block);
+        return cid;
     }
 
-    /** Writes a raw block. */
-    public Cid raw(byte[] block) {
-        return write(Cid.RAW, block);
+    /** Whether CIDs hold a hash. If not, {@link #name} refuses a large block. */
+    public boolean hashes() {
+        return form.hash() != Multihash.IDENTITY;
     }
 
-    private Cid write(int codec, byte[] block) {
+    /** Computes the CID of a block. Any thread may call this. */
+    public Cid name(int codec, byte[] block) {
         if (block.length <= form.inlineLimit()) {
             return Cid.v1(codec, Multihash.of(Multihash.IDENTITY, block));
         }
-        if (form.hash() == Multihash.IDENTITY) {
+        if (!hashes()) {
             throw new IllegalArgumentException(
                     "a block of " + block.length + " bytes does not fit into a CID of hash identity: expected at most "
                             + CidForm.MAX_INLINE);
         }
         Multihash hash = Multihash.hash(form.hash(), -1, ByteBuffer.wrap(block));
-        Cid cid = form.version() == 0 && codec == Cid.DAG_PB ? Cid.v0(hash.digest()) : Cid.v1(codec, hash);
-        sink.put(cid, block);
-        return cid;
+        return form.version() == 0 && codec == Cid.DAG_PB ? Cid.v0(hash.digest()) : Cid.v1(codec, hash);
+    }
+
+    /** Writes a block under the CID that {@link #name} gave. */
+    public void put(Cid cid, byte[] block) {
+        if (block.length > form.inlineLimit()) {
+            sink.put(cid, block);
+        }
     }
 }
