@@ -2,6 +2,8 @@ package io.holdfast.api.engine;
 
 import io.holdfast.api.engine.StreamAnswer.Frame;
 import io.holdfast.model.Cid;
+import io.holdfast.model.ClusterException;
+import io.holdfast.spi.api.Api;
 import io.holdfast.spi.api.Unfinished;
 import io.holdfast.spi.stream.Feed;
 import jakarta.servlet.http.HttpServletRequest;
@@ -46,6 +48,16 @@ public final class Exchange {
     /** Has this run when the Api is to be let go before this request has ended. */
     public void whenLeaving(Runnable leave) {
         lasting.hold(this, leave);
+    }
+
+    /** Cancels this look-up if the client leaves before it ends. Not for changes: a cancelled change may still be applied. */
+    public <T> CompletionStage<T> whileClientWaits(CompletionStage<T> lookup) {
+        CompletableFuture<T> running = lookup.toCompletableFuture();
+        if (!running.isDone() && request.getAttribute(Api.CLIENT_LEFT) instanceof CompletionStage<?> left) {
+            left.thenRun(() -> running.cancel(true));
+        }
+        return running.exceptionallyCompose(e -> CompletableFuture
+                .failedFuture(running.isCancelled() ? new ClusterException.Refused("the look-up was cancelled") : e));
     }
 
     /** The next Api goes on from here. Everything written must have been sent, and request and response must be left alone from now on. */

@@ -77,6 +77,8 @@ public final class FakeCluster implements Cluster {
     public volatile RuntimeException failure;
     /** When set: what the next listing of the pinset is, in place of the pinset. */
     public volatile Feed<Pin> nextAllocations;
+    /** When set: what every path resolves to. */
+    public volatile CompletionStage<Cid> lookup;
     /** When set: CIDs whose status fails. */
     public volatile Set<Cid> unknowable = Set.of();
 
@@ -308,7 +310,7 @@ public final class FakeCluster implements Cluster {
 
     @Override
     public CompletionStage<Cid> resolve(String path) {
-        return CompletableFuture.completedFuture(Cid.parse(path.replaceFirst("^/ipfs/", "")));
+        return lookup != null ? lookup : CompletableFuture.completedFuture(Cid.parse(path.startsWith("/") ? path.split("/")[2] : path));
     }
 
     @Override

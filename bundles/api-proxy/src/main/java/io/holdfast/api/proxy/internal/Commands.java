@@ -42,7 +42,15 @@ final class Commands {
 
     void add(Exchange x, Query q) {
         PinOptions options = PinOptions.DEFAULT.withName(q.get("name")).withMode(isDirect(q) ? PinMode.DIRECT : PinMode.RECURSIVE);
-        pins(x, q, path -> cluster.pinPath(path, options));
+        pins(x, q, path -> pin(x, path, options));
+    }
+
+    private CompletionStage<Pin> pin(Exchange x, String path, PinOptions options) {
+        return resolve(x, path).thenCompose(cid -> cluster.pin(Pin.of(cid, options)));
+    }
+
+    private CompletionStage<Cid> resolve(Exchange x, String path) {
+        return x.whileClientWaits(cluster.resolve(path));
     }
 
     private static boolean isDirect(Query q) {
@@ -50,7 +58,7 @@ final class Commands {
     }
 
     void rm(Exchange x, Query q) {
-        pins(x, q, cluster::unpinPath);
+        pins(x, q, path -> resolve(x, path).thenCompose(cluster::unpin));
     }
 
     /** One after another: what fails leaves those before it done, as kubo does. */
@@ -85,8 +93,8 @@ final class Commands {
         if (paths.size() < 2) {
             throw new ClusterException.Invalid("argument \"" + (paths.isEmpty() ? "from" : "to") + "-path\" is required");
         }
-        CompletionStage<Cid> from = cluster.resolve(paths.get(0));
-        x.object(from.thenCompose(old -> cluster.pinPath(paths.get(1), PinOptions.DEFAULT.withPinUpdate(old)).thenCompose(pin -> {
+        CompletionStage<Cid> from = resolve(x, paths.get(0));
+        x.object(from.thenCompose(old -> pin(x, paths.get(1), PinOptions.DEFAULT.withPinUpdate(old)).thenCompose(pin -> {
             List<Cid> both = List.of(old, pin.cid());
             boolean isKept = !q.bool("unpin", true) || old.equals(pin.cid());
             return isKept ? CompletableFuture.completedFuture(both) : cluster.unpin(old).thenApply(v -> both);
@@ -96,7 +104,7 @@ final class Commands {
     void ls(Exchange x, Query q) {
         List<String> paths = q.every("arg");
         Feed<Pin> pins = paths.isEmpty() ? cluster.allocations(EnumSet.allOf(PinType.class))
-                : Feeds.later(each(paths, this::pinned).thenApply(Feeds::of));
+                : Feeds.later(each(paths, path -> pinned(x, path)).thenApply(Feeds::of));
         new StreamAnswer<>(x, Feeds.map(pins, wanted(q)), line(q), frame(q)).start();
     }
 
@@ -105,8 +113,8 @@ final class Commands {
         return StreamAnswer.resume(x, state, line(q), frame(q));
     }
 
-    private CompletionStage<Pin> pinned(String path) {
-        return cluster.resolve(path).thenCompose(cluster::allocation).exceptionally(e -> {
+    private CompletionStage<Pin> pinned(Exchange x, String path) {
+        return resolve(x, path).thenCompose(cluster::allocation).exceptionally(e -> {
             ClusterException failure = ClusterException.of(e);
             throw failure instanceof ClusterException.NotFound ? new ClusterException.NotFound("path '" + path + "' is not pinned")
                     : failure;

@@ -84,10 +84,9 @@ final class Routes {
                         (x, v) -> x.object(cluster.recover(cid(v.get(0)), query(x).isTrue("local")), Wire::status))
                 .add("POST", "/pins/{hash}/sync",
                         (x, v) -> x.object(cluster.sync(cid(v.get(0)), query(x).isTrue("local")), Wire::status))
-                .add("POST", "/pins/{keyType}/{path}",
-                        (x, v) -> x.object(cluster.pinPath(path(v), PinQuery.parse(query(x), clock)), Wire::pin))
+                .add("POST", "/pins/{keyType}/{path}", (x, v) -> pinPath(x, path(v), PinQuery.parse(query(x), clock)))
                 .add("DELETE", "/pins/{hash}", (x, v) -> x.object(cluster.unpin(cid(v.get(0))), Wire::pin))
-                .add("DELETE", "/pins/{keyType}/{path}", (x, v) -> x.object(cluster.unpinPath(path(v)), Wire::pin))
+                .add("DELETE", "/pins/{keyType}/{path}", (x, v) -> x.object(resolve(x, path(v)).thenCompose(cluster::unpin), Wire::pin))
                 .add("POST", "/ipfs/gc", (x, v) -> x.object(cluster.repoGc(query(x).isTrue("local")), Wire::repoGc))
                 .add("GET", "/health/graph", (x, v) -> x.object(cluster.connectGraph(), Wire::graph))
                 .add("GET", "/health/alerts", placement.alerts())
@@ -133,6 +132,14 @@ final class Routes {
         PinOptions options = PinQuery.parse(q, clock);
         Pin pin = Pin.of(cid, options);
         return new Pin(cid, options, PinType.DATA, pin.allocations(), -1, null, pin.timestamp());
+    }
+
+    private void pinPath(Exchange x, String path, PinOptions options) {
+        x.object(resolve(x, path).thenCompose(cid -> cluster.pin(Pin.of(cid, options))), Wire::pin);
+    }
+
+    private CompletionStage<Cid> resolve(Exchange x, String path) {
+        return x.whileClientWaits(cluster.resolve(path));
     }
 
     /** {@code /ipfs/<cid>/a/b} and its like; the root of an immutable path is checked here. */

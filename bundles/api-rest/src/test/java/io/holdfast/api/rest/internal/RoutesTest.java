@@ -9,6 +9,7 @@ import io.holdfast.model.PinMode;
 import io.holdfast.model.PinOptions;
 import io.holdfast.model.Times;
 import io.holdfast.testkit.api.FakeCluster;
+import io.holdfast.testkit.api.RawHttp;
 import io.holdfast.testkit.api.RawHttp.Answer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,6 +47,7 @@ class RoutesTest {
         rest.cluster.pins.clear();
         rest.cluster.errors.clear();
         rest.cluster.failure = null;
+        rest.cluster.lookup = null;
         rest.cluster.unknowable = Set.of();
         rest.cluster.synced = CompletableFuture.completedFuture(null);
     }
@@ -72,6 +74,16 @@ class RoutesTest {
         rest.cluster.synced = CompletableFuture.failedFuture(new ClusterException.NotReady("there is no leader", Duration.ofSeconds(1)));
         assertThat(rest.get(path + "consistent=true").status()).isEqualTo(503);
         assertThat(rest.get(path + "consistent=maybe").status()).isEqualTo(400);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"POST", "DELETE"})
+    void theLookupOfAPathEndsWhenItsClientLeaves(String method) throws Exception {
+        CompletableFuture<Cid> lookup = new CompletableFuture<>();
+        rest.cluster.lookup = lookup;
+        RawHttp.to(rest.address()).send(method + " /pins/ipfs/" + V0 + "/a HTTP/1.1\r\nHost: x\r\n\r\n").close();
+        assertThat(lookup.handle((cid, e) -> lookup.isCancelled()).get(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(rest.cluster.pins).isEmpty();
     }
 
     @Test

@@ -47,7 +47,7 @@ public final class Gateway {
         }
         try {
             String moved = OtherPaths.redirect(request);
-            return moved != null ? answer.redirect(moved) : serve(new GatewayRequest(request), answer);
+            return moved != null ? answer.redirect(moved) : serve(new GatewayRequest(request), answer, ClientLookups.of(request, content));
         } catch (RuntimeException e) {
             return failed(answer, request.getRequestURI(), false, e);
         }
@@ -61,8 +61,8 @@ public final class Gateway {
         response.setHeader("Access-Control-Expose-Headers", RESPONSE_HEADERS);
     }
 
-    private CompletionStage<Void> serve(GatewayRequest request, GatewayAnswer answer) {
-        BlockSource source = request.onlyIfCached() ? content::getLocal : content;
+    private CompletionStage<Void> serve(GatewayRequest request, GatewayAnswer answer, BlockSource anywhere) {
+        BlockSource source = request.onlyIfCached() ? content::getLocal : anywhere;
         List<Cid> read = new ArrayList<>();
         BlockSource noting = cid -> {
             read.add(cid);
