@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
 /** Blocks on the wire. Source: kubo's {@code block/put}, multiformats/multicodec. */
 final class Blocks {
-    private static final String BOUNDARY = "holdfast-7d1c3f0a9be24c58";
+    /** Random, because kubo ends a part where a block contains this text. */
+    private static final String BOUNDARY = "holdfast-" + UUID.randomUUID();
     private static final String FORM = "multipart/form-data; boundary=" + BOUNDARY;
     private static final String IMPORT = "dag/import?allow-big-block=true&fast-provide-dag=false&fast-provide-root=false&pin-roots=false&stats=true";
     private static final byte[] HEAD = ("--" + BOUNDARY + "\r\nContent-Disposition: form-data; name=\"file\"; filename=\"block\""
