@@ -60,7 +60,8 @@ final class OwnSections {
     }
 
     private static Section ipfsHttp() {
-        return Section.of("holdfast.ipfs_http", "HOLDFAST_IPFSHTTP_", Key.of("authorization", Kind.TEXT, "", Rule.KUBO_SECRET).omitted());
+        return Section.of("holdfast.ipfs_http", "HOLDFAST_IPFSHTTP_", Key.of("authorization", Kind.TEXT, "", Rule.KUBO_SECRET).omitted(),
+                Key.bool("allow_nocopy", false).omitted());
     }
 
     private static Section ipfsEmbedded() {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real kubo keeps references to added files, and only those through which it reads the right bytes. */
 class NoCopyIT {
+    private static final String SECTIONS = "{\"cluster\":{},\"api\":{\"restapi\":{}},\"ipfs_connector\":{\"ipfshttp\":{}}";
     private static final String CHUNKER = "chunker=size-1000";
 
     @Test
@@ -25,10 +26,13 @@ class NoCopyIT {
         new Random(1).nextBytes(content);
         Path file = folder.resolve("a b+c");
         Path data = Files.createDirectories(folder.resolve("node"));
-        Files.writeString(data.resolve("service.json"), "{\"cluster\":{},\"api\":{\"restapi\":{}},\"ipfs_connector\":{\"ipfshttp\":{}}}");
+        Files.writeString(data.resolve("service.json"), SECTIONS + "}");
         try (Kubo kubo = new Kubo(Files.createDirectories(folder.resolve("kubo")));
                 RunningNode node = Distribution.get().start(data, Map.of("CLUSTER_IPFSHTTP_NODEMULTIADDRESS", kubo.multiaddress()))) {
-            assertThat(add(node, file.toString(), content)).startsWith("400").contains("FilestoreEnabled");
+            assertThat(add(node, file.toString(), content)).startsWith("400").contains("allow_nocopy");
+            Files.writeString(data.resolve("service.json"), SECTIONS + ",\"holdfast\":{\"ipfs_http\":{\"allow_nocopy\":true}}}");
+            eventually("only kubo is in the way", Duration.ofMinutes(1), () -> add(node, file.toString(), content),
+                    answer -> answer.startsWith("400") && answer.contains("FilestoreEnabled"));
             kubo.ipfs("config", "--json", "Experimental.FilestoreEnabled", "true");
             kubo.kill();
             kubo.start();

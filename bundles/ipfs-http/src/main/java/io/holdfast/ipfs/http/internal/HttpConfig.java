@@ -23,4 +23,7 @@ public @interface HttpConfig {
 
     /** Of {@code holdfast.ipfs_http}. */
     String authorization() default "";
+
+    /** Of {@code holdfast.ipfs_http}. Off by default: the outcome of such an add tells a client about the files beside kubo. */
+    boolean allow__nocopy() default false;
 }

@@ -57,6 +57,7 @@ public final class HttpIpfsConnector implements IpfsConnector, MetricSource {
     private static final String OFFLINE = "this action must be run in online mode, try running 'ipfs daemon' first";
 
     private final KuboSettings settings;
+    private final boolean allowsNoCopy;
     private final SSLContext tls;
     private final Workers workers = new Workers();
     private final EventListeners events = new EventListeners();
@@ -72,11 +73,16 @@ public final class HttpIpfsConnector implements IpfsConnector, MetricSource {
     /** @throws IllegalArgumentException names the key that is wrong, its value and what is expected */
     @Activate
     public HttpIpfsConnector(HttpConfig config) {
-        this(KuboSettings.of(config), null);
+        this(KuboSettings.of(config), null, config.allow__nocopy());
     }
 
     HttpIpfsConnector(KuboSettings settings, SSLContext tls) {
+        this(settings, tls, false);
+    }
+
+    private HttpIpfsConnector(KuboSettings settings, SSLContext tls, boolean allowsNoCopy) {
         this.settings = settings;
+        this.allowsNoCopy = allowsNoCopy;
         this.tls = tls;
     }
 
@@ -284,6 +290,10 @@ public final class HttpIpfsConnector implements IpfsConnector, MetricSource {
 
     @Override
     public CompletableFuture<ReferenceUpload> uploadByReference(String chunker) {
+        if (!allowsNoCopy) {
+            return CompletableFuture.failedFuture(
+                    new ClusterException.Invalid("parameter nocopy: found 'true', expected false while holdfast.ipfs_http.allow_nocopy is off"));
+        }
         return FilestoreUpload.begin(this, chunker,
                 (options, location) -> new FilestoreAdd(this, options, location, workers.callbacks(), settings.requestTimeout()));
     }
