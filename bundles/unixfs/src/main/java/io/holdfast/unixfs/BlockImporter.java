@@ -3,25 +3,23 @@ package io.holdfast.unixfs;
 import io.holdfast.model.Cid;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
-/** Takes the entries of an upload, depth first, and makes blocks of them. Not thread-safe. After an exception it is of no use. */
+/** Takes the entries of an upload, in any order, and makes blocks of them. Not thread-safe. After an exception it is of no use. */
 @NullMarked
 public interface BlockImporter extends AutoCloseable {
     /**
-     * Writes some of the blocks of directories that are complete when an entry of this path comes next. A caller that repeats it while it
-     * says true bounds how many blocks come from one call; else the next call writes all that is left.
+     * Writes some blocks of the directories, after the last entry. A caller that repeats it while it returns true bounds how many blocks
+     * come from one call. Otherwise {@link #finish} writes all that is left.
      *
-     * @param next null = no more entries come
      * @return whether more are left
-     * @throws IllegalArgumentException when the path is not acceptable, or a name came twice
+     * @throws IllegalArgumentException if a name came twice, or a file is used as a directory
      */
-    default boolean endDirectories(@Nullable String next) {
+    default boolean endDirectories() {
         return false;
     }
 
     /**
-     * A directory; its children follow. Parents are made when absent; one that is open already is left as it is.
+     * A directory, before or after its children. Missing parents are made. If it comes twice, the first attributes count.
      *
      * @throws IllegalArgumentException when the path is not acceptable or lies below a file
      */
@@ -45,7 +43,7 @@ public interface BlockImporter extends AutoCloseable {
     }
 
     /**
-     * A file begins; its bytes follow. An empty path is a file without a name, which only an upload that is not wrapped may have.
+     * A file begins; its bytes follow. An empty path is a file without a name; a wrapper lists it under its CID.
      *
      * @throws IllegalArgumentException when the path is not acceptable or lies below a file
      */
@@ -65,7 +63,7 @@ public interface BlockImporter extends AutoCloseable {
     /**
      * Everything has come.
      *
-     * @return the root: the directory around all if wrapped, else the last top-level entry
+     * @return the root: the directory around all if wrapped, else the top-level entry of the last path
      * @throws IllegalArgumentException when there was no entry at all, or a name came twice
      */
     Cid finish();

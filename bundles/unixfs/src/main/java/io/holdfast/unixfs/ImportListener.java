@@ -30,6 +30,11 @@ public interface ImportListener {
         // most listeners are told of files only
     }
 
+    /** A top-level entry of an upload that is not wrapped is complete. {@link #node} reports it too. */
+    default void topLevel(Cid cid) {
+        // most listeners need the last root only
+    }
+
     /** A listener that does nothing. */
     ImportListener NONE = new ImportListener() {
         @Override

@@ -7,8 +7,11 @@ import io.holdfast.model.Cid;
 import io.holdfast.model.Multihash;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -79,7 +82,7 @@ class ImporterTest {
         Importer importer = importer(false);
         GeneratedTree.feed(importer, "a/x=1;b=2;c/y=3", 1000);
         Cid root = importer.finish();
-        assertThat(names()).containsExactly("a/x", "a", "b", "c/y", "c");
+        assertThat(names()).containsExactly("a/x", "b", "c/y", "a", "c");
         Importer alone = importer(false);
         GeneratedTree.feed(alone, "c/y=3", 1000);
         assertThat(alone.finish()).isEqualTo(root);
@@ -116,14 +119,59 @@ class ImporterTest {
     @Test
     void refusesDuplicates() {
         assertThatThrownBy(() -> add(false, "d/a=1;d/a=2")).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("'a' comes twice");
-        assertThatThrownBy(() -> add(false, "d/a=1;e/a=1;d/b=1")).isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("directory 'd' comes twice");
+        assertThatThrownBy(() -> add(false, "d/a=1;e/a=1;d/a=1")).isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("'a' comes twice");
         assertThatThrownBy(() -> add(true, "a=1;a=2")).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> add(true, "d/x/a=1;d/y=1;d/x/b=2")).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("'x'");
+        assertThatThrownBy(() -> add(true, "d/x/a=1;d/y=1;d/x=2")).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("'d/x'");
+    }
+
+    @Test
+    void reportsTheRootLast() throws IOException {
+        add(false, "z/x=1;a/x=1");
+        add(false, "d/x=1;f=1");
+        assertThat(names()).containsExactly("z/x", "a/x", "z", "a", "d/x", "d", "f");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 10_000})
+    void makesTheSameRootInAnyOrder(int directories) {
+        List<String> paths = new ArrayList<>();
+        for (int i = 0; i < directories; i++) {
+            paths.addAll(List.of(i + "/", i + "/a/x", i + "/a!", i + "/b"));
+        }
+        Cid depthFirst = rootOf(paths);
+        Collections.shuffle(paths, new Random(1));
+        assertThat(rootOf(paths)).isEqualTo(depthFirst);
+    }
+
+    @Test
+    void keepsTheAttributesOfDirectoriesThatWaitOnDisk() {
+        assertThat(rootOf(Collections.nCopies(2000, "d/"))).isEqualTo(rootOf(List.of("d/")));
+    }
+
+    private Cid rootOf(List<String> paths) {
+        try (Importer importer = importer(true)) {
+            for (String path : paths) {
+                if (path.endsWith("/")) {
+                    importer.directory(path, new EntryAttributes(0750, Instant.ofEpochSecond(7, 5)));
+                } else {
+                    importer.symlink(path, "target");
+                }
+            }
+            return importer.finish();
+        }
+    }
+
+    @Test
+    void wrapsNamelessContentUnderItsCid() {
+        Importer alone = importer(false);
+        alone.symlink("", "target");
+        assertThat(rootOf(List.of(""))).isEqualTo(rootOf(List.of(alone.finish().toString())));
     }
 
     @Test
     void refusesAChildOfAFile() {
+        assertThatThrownBy(() -> add(false, "a/b=1;a!=1;a=1;z=1")).hasMessageContaining("'a' is a file");
         assertThatThrownBy(() -> add(false, "a=1;a/b=1")).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("'a' is a file");
     }
 
@@ -142,7 +190,7 @@ class ImporterTest {
         int steps = 0;
         for (boolean more = true; more; steps++) {
             int before = blocks[0];
-            more = importer.endDirectories(null);
+            more = importer.endDirectories();
             assertThat(blocks[0] - before).isLessThan(600);
         }
         Cid root = importer.finish();

@@ -45,6 +45,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -292,9 +293,47 @@ class ClusterCoreTest {
     }
 
     @Test
+    void pinsEachTopLevelEntryAtTheEndIfAsked() {
+        try (Adder adder = core.add(pinning(false), o -> { })) {
+            links(adder, 40);
+            get(adder.finish());
+        }
+        try (Adder adder = core.add(pinning(true), o -> { })) {
+            links(adder, 40);
+            get(adder.directory("d/e"));
+            CompletableFuture<Void> room = new CompletableFuture<>();
+            adder.paceOutput(() -> room);
+            var finished = adder.finish();
+            assertThat(state.count()).isEqualTo(1);
+            room.complete(null);
+            get(finished);
+        }
+        assertThat(state.count()).isEqualTo(41);
+    }
+
+    @Test
+    void pinsNoneOfTooManyTopLevelEntries() {
+        try (Adder adder = core.add(pinning(true), o -> { })) {
+            assertThatThrownBy(() -> links(adder, 10_001)).isInstanceOf(ClusterException.Invalid.class).hasMessageContaining("at most 10000");
+        }
+        assertThat(state.count()).isZero();
+    }
+
+    private static AddParams pinning(boolean each) {
+        return new AddParams(PinOptions.DEFAULT, "", "", "sha2-256", "", 0, false, false, false, false, false, false, false, false,
+                DagOptions.DEFAULT, each);
+    }
+
+    private void links(Adder adder, int count) {
+        for (int i = 0; i < count; i++) {
+            get(adder.symlink("l" + i, "t" + i));
+        }
+    }
+
+    @Test
     void onlyTheHashIsMadeWhereNothingCouldBePinned() {
         AddParams only = new AddParams(PinOptions.DEFAULT.withReplication(3, 3), "trickle", "size-5", "blake3", "", 1, true, false, false, false,
-                false, false, false, true, DagOptions.DEFAULT);
+                false, false, false, true, DagOptions.DEFAULT, false);
         List<AddedOutput> out = new ArrayList<>();
         Cid root = add(only, out::add, "hello\n".getBytes(StandardCharsets.UTF_8));
         assertThat(out).containsExactly(new AddedOutput("f", root, 0, out.get(0).size(), List.of(), List.of()));

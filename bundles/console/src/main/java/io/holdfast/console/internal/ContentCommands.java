@@ -96,7 +96,7 @@ final class ContentCommands {
         AddParams params = new AddParams(PinCommands.options("add", args, clock), or(args.value("--layout"), d.layout()),
                 or(args.value("--chunker", "-s"), d.chunker()), hash, or(args.value("--format"), d.format()), cidVersion,
                 args.flag("--raw-leaves") || cidVersion > 0 && !preserves, many || args.flag("-w", "--wrap-with-directory"), false, false,
-                args.flag("--local"), false, args.flag("--no-pin"), args.flag("--only-hash", "-n"), d.dag());
+                args.flag("--local"), false, args.flag("--no-pin"), args.flag("--only-hash", "-n"), d.dag(), false);
         try {
             return cluster.add(params, output);
         } catch (io.holdfast.model.ClusterException e) {

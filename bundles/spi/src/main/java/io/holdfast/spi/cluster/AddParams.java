@@ -15,6 +15,7 @@ import io.holdfast.model.PinOptions;
  * @param progress   progress lines are wanted
  * @param onlyHash   the CIDs are wanted alone: nothing is stored or pinned
  * @param dag        how the DAG is built besides
+ * @param pinEach    every top-level entry is pinned, not only the last one
  */
 public record AddParams(
         PinOptions options,
@@ -31,7 +32,8 @@ public record AddParams(
         boolean noCopy,
         boolean noPin,
         boolean onlyHash,
-        DagOptions dag) {
+        DagOptions dag,
+        boolean pinEach) {
 
     public static final AddParams DEFAULT = new AddParams(PinOptions.DEFAULT, "", "size-262144", "sha2-256", "", 0,
             false, false, false, false, false, false, false);
@@ -40,6 +42,6 @@ public record AddParams(
     public AddParams(PinOptions options, String layout, String chunker, String hash, String format, int cidVersion, boolean rawLeaves,
             boolean wrap, boolean shard, boolean progress, boolean local, boolean noCopy, boolean noPin) {
         this(options, layout, chunker, hash, format, cidVersion, rawLeaves, wrap, shard, progress, local, noCopy, noPin, false,
-                DagOptions.DEFAULT);
+                DagOptions.DEFAULT, false);
     }
 }

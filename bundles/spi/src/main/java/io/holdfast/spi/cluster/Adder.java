@@ -4,11 +4,12 @@ import io.holdfast.model.Cid;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Content being added, pushed in by its reader: entries depth first, a directory before its children. One thread at a time; each
+ * Content being added, pushed in by its reader: entries in any order. One thread at a time; each
  * call waits for the stage of the one before it: that is the back-pressure. After a failed stage only {@link #close()} is allowed.
  */
 @ProviderType
@@ -45,6 +46,15 @@ public interface Adder extends AutoCloseable {
 
     /** The file has ended. */
     CompletionStage<Void> endFile();
+
+    /**
+     * Sets the back-pressure for {@link #finish()}, which reports every directory.
+     *
+     * @param room asked between directories; its stage completes when the reader of the output can take more lines
+     */
+    default void paceOutput(Supplier<CompletionStage<Void>> room) {
+        // an adder that reports few lines need not wait
+    }
 
     /** Everything has come: completes with the root when it is pinned, durably. */
     CompletionStage<Cid> finish();

@@ -18,6 +18,11 @@ import java.util.Locale;
 public record AddQuery(AddParams params, boolean stream, boolean keepsMode, boolean keepsTime) {
     /** @throws ClusterException.Invalid for the first parameter that cannot be read */
     public static AddQuery parse(Query q, Clock clock) {
+        return parse(q, clock, false);
+    }
+
+    /** As {@link #parse(Query, Clock)}, with a choice of {@link AddParams#pinEach()}. */
+    public static AddQuery parse(Query q, Clock clock, boolean pinEach) {
         // pin-update is checked but has no meaning here
         var options = PinQuery.parse(q, clock).withPinUpdate(null);
         String layout = oneOf(q, "layout", "balanced", "trickle");
@@ -46,7 +51,7 @@ public record AddQuery(AddParams params, boolean stream, boolean keepsMode, bool
                 hash, format, cidVersion,
                 hasRawLeaves, q.bool("wrap-with-directory", false), q.bool("shard", false),
                 q.bool("progress", false), q.bool("local", false), noCopy, q.bool("no-pin", false),
-                q.bool("only-hash", false), dag(q));
+                q.bool("only-hash", false), dag(q), pinEach);
         return new AddQuery(params, stream, keepsMode, keepsTime);
     }
 

@@ -59,6 +59,7 @@ public final class AddUpload implements ReadListener {
     /** @throws ClusterException when the cluster refuses the parameters; nothing has been read then */
     public void start(Cluster cluster) {
         adder = cluster.add(query.params(), answer::line);
+        adder.paceOutput(() -> answer.pending() > MAX_PENDING ? answer.taken() : NOTHING);
         exchange.done.whenComplete((r, e) -> adder.close());
         try {
             in = exchange.request.getInputStream();

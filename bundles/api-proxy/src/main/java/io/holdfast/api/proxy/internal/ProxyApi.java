@@ -152,16 +152,22 @@ public final class ProxyApi implements Api {
             throw new ClusterException.Invalid(
                     "to-files: found '" + q.get("to-files") + "', expected none: the cluster has no MFS. Use files/cp afterwards");
         }
+        if (!q.bool("empty-dirs", true)) {
+            throw new ClusterException.Invalid("empty-dirs: found false, expected true: the cluster keeps empty directories");
+        }
         String own = (q.bool("pin", true) ? "" : "no-pin=true&") + (q.bool("trickle", false) ? "layout=trickle&" : "")
                 + (q.get("pin-name").isEmpty() ? ""
                         : "name=" + URLEncoder.encode(q.get("pin-name"), StandardCharsets.UTF_8) + "&");
-        AddQuery wanted = AddQuery.parse(Query.parse(own + (query == null ? "" : query)), Clock.systemUTC());
-        new AddUpload(x, wanted, ContentType.boundary(x.request.getContentType()), engine.timer(), ProxyApi::added).start(cluster);
+        AddQuery wanted = AddQuery.parse(Query.parse(own + (query == null ? "" : query)), Clock.systemUTC(), true);
+        new AddUpload(x, wanted, ContentType.boundary(x.request.getContentType()), engine.timer(),
+                (to, line) -> added(to, line, wanted.params().wrap())).start(cluster);
     }
 
-    private static void added(JsonGenerator to, AddedOutput line) throws IOException {
+    private static void added(JsonGenerator to, AddedOutput line, boolean isWrapped) throws IOException {
         to.writeStartObject();
-        to.writeStringField("Name", line.name());
+        // kubo names nameless content after its CID, but not the wrapper
+        boolean isNameless = line.name().isEmpty() && line.cid() != null && !isWrapped;
+        to.writeStringField("Name", isNameless ? line.cid().toString() : line.name());
         if (line.cid() != null) {
             to.writeStringField("Hash", line.cid().toString());
         }

@@ -127,6 +127,20 @@ class ProxyApiTest {
     }
 
     @Test
+    void addsNamelessContentUnderItsCidAndPinsEachEntry() throws Exception {
+        String body = "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"\"\r\n\r\nhello\r\n--x--\r\n";
+        Answer added = RawHttp.post(front.address(), "/api/v0/add", "multipart/form-data; boundary=x",
+                body.getBytes(StandardCharsets.UTF_8));
+        assertThat(added.body()).contains("{\"Name\":\"" + Cid.ofRaw("hello".getBytes(StandardCharsets.UTF_8)));
+        assertThat(cluster.uploads).singleElement().matches(upload -> upload.params.pinEach());
+    }
+
+    @Test
+    void refusesToLeaveOutEmptyDirectories() throws Exception {
+        assertThat(post("add?empty-dirs=false").body()).contains("empty-dirs: found false");
+    }
+
+    @Test
     void everythingElseIsTheDaemons() throws Exception {
         byte[] large = new byte[3_000_000];
         new Random(1).nextBytes(large);

@@ -83,7 +83,7 @@ public final class Additions {
         int chunk = isCar ? CarImporter.MAX_BLOCK : options.chunkSize();
         budget.began(chunk);
         ContentAdder.ImporterFactory importers = isCar ? CarImporter::new : (sink, listener) -> new Importer(options, sink, listener);
-        return new ContentAdder(importers, chunk, blocks.get(), pin, output, budget);
+        return new ContentAdder(importers, chunk, blocks.get(), new RootPins(params, pin), output, budget);
     }
 
     private CompletionStage<BlockStreamer> stream(List<PeerId> allocations, List<PeerId> to, boolean areOwn) {

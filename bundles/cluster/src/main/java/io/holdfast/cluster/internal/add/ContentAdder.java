@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Builds blocks from what is pushed in and hands them to those that put them into the daemons, a bounded number of bytes at a time. */
 public final class ContentAdder implements Adder {
@@ -22,7 +23,7 @@ public final class ContentAdder implements Adder {
     private static final long STEP = 32;
 
     private final CompletableFuture<? extends BlockOutput> opening;
-    private final PinAtEnd pin;
+    private final RootPins pin;
     private final Lines lines;
     private final BlockImporter importer;
     private final AddBudget budget;
@@ -30,6 +31,7 @@ public final class ContentAdder implements Adder {
     private final int chunk;
     private BlockOutput blocks;
     private EntryAttributes attributes = EntryAttributes.NONE;
+    private Supplier<CompletionStage<Void>> outputRoom = () -> CompletableFuture.completedFuture(null);
     private boolean working;
     private boolean closed;
 
@@ -48,7 +50,7 @@ public final class ContentAdder implements Adder {
      * @param pin     at the end
      * @param budget  told here when this one has ended
      */
-    public ContentAdder(ImporterFactory importers, int chunk, CompletionStage<? extends BlockOutput> opening, PinAtEnd pin,
+    public ContentAdder(ImporterFactory importers, int chunk, CompletionStage<? extends BlockOutput> opening, RootPins pin,
             Consumer<AddedOutput> output, AddBudget budget) {
         this.opening = opening.toCompletableFuture();
         this.pin = pin;
@@ -89,6 +91,11 @@ public final class ContentAdder implements Adder {
         }
 
         @Override
+        public void topLevel(Cid cid) {
+            pin.add(cid);
+        }
+
+        @Override
         public void progress(String name, long bytes) {
             tell(List.of());
             output.accept(new AddedOutput(name, null, bytes, 0, null));
@@ -125,13 +132,13 @@ public final class ContentAdder implements Adder {
     @Override
     public CompletionStage<Void> directory(String path) {
         EntryAttributes about = takeAttributes();
-        return between(path, () -> importer.directory(path, about));
+        return step(() -> importer.directory(path, about));
     }
 
     @Override
     public CompletionStage<Void> symlink(String path, String target) {
         EntryAttributes about = takeAttributes();
-        return between(path, () -> importer.symlink(path, target, about));
+        return step(() -> importer.symlink(path, target, about));
     }
 
     @Override
@@ -142,7 +149,7 @@ public final class ContentAdder implements Adder {
     @Override
     public CompletionStage<Void> file(String path, String location) {
         EntryAttributes about = takeAttributes();
-        return between(path, () -> {
+        return step(() -> {
             importer.file(path, about);
             blocks.beginFile(path, location);
         });
@@ -171,7 +178,8 @@ public final class ContentAdder implements Adder {
     @Override
     public CompletionStage<Cid> finish() {
         Cid[] root = new Cid[1];
-        return between(null, () -> root[0] = importer.finish())
+        return endDirectories()
+                .thenCompose(v -> step(() -> root[0] = importer.finish()))
                 .thenCompose(v -> blocks.finish())
                 .thenCompose(v -> pin.pin(root[0], blocks.without()))
                 .thenAccept(lines::tell)
@@ -184,16 +192,38 @@ public final class ContentAdder implements Adder {
                 });
     }
 
-    /** First writes the directories that end before this entry, a few blocks at a time: a large one has more than there is room for. */
-    private CompletionStage<Void> between(String next, Runnable work) {
+    @Override
+    public void paceOutput(Supplier<CompletionStage<Void>> room) {
+        outputRoom = room;
+    }
+
+    /** Writes the directories a few blocks at a time, as fast as the daemons take the blocks and the client takes the lines. */
+    private CompletionStage<Void> endDirectories() {
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        continueDirectories(ended);
+        return ended;
+    }
+
+    private void continueDirectories(CompletableFuture<Void> ended) {
         boolean[] more = {true};
         while (more[0]) {
-            CompletableFuture<Void> done = step(() -> more[0] = importer.endDirectories(next)).toCompletableFuture();
+            CompletableFuture<Void> done = step(() -> more[0] = importer.endDirectories()).thenCompose(v -> outputRoom.get())
+                    .toCompletableFuture();
             if (!done.isDone() || done.isCompletedExceptionally()) {
-                return done.thenCompose(v -> more[0] ? between(next, work) : step(work));
+                // not composed: the chain of stages would grow with the number of directories
+                done.whenComplete((v, e) -> {
+                    if (e != null) {
+                        ended.completeExceptionally(e);
+                    } else if (more[0]) {
+                        continueDirectories(ended);
+                    } else {
+                        ended.complete(null);
+                    }
+                });
+                return;
             }
         }
-        return step(work);
+        ended.complete(null);
     }
 
     private CompletionStage<Void> step(Runnable work) {

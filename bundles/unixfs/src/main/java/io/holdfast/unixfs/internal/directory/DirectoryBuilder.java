@@ -27,7 +27,7 @@ public final class DirectoryBuilder implements AutoCloseable {
     private int weight;
     private long count;
     private long plainSize;
-    private @Nullable SortedRuns onDisk;
+    private @Nullable SortedRuns<DirectoryEntry> onDisk;
     private @Nullable ShardWriter shards;
     private @Nullable DagNode written;
 
@@ -73,7 +73,7 @@ public final class DirectoryBuilder implements AutoCloseable {
             return;
         }
         if (onDisk == null) {
-            onDisk = new SortedRuns();
+            onDisk = new SortedRuns<>(DirectoryEntry.BY_HASH, DirectoryEntry::read);
         }
         entries.sort(DirectoryEntry.BY_HASH);
         onDisk.add(entries.iterator());

@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
  * @param hash of the name, which places it in a sharded directory
  */
 @NullMarked
-record DirectoryEntry(long hash, byte[] name, DagNode node) {
+record DirectoryEntry(long hash, byte[] name, DagNode node) implements SortedRuns.Item {
     /** The order of a sharded directory. */
     static final Comparator<DirectoryEntry> BY_HASH = (a, b) -> {
         int order = Long.compareUnsigned(a.hash, b.hash);
@@ -39,7 +39,7 @@ record DirectoryEntry(long hash, byte[] name, DagNode node) {
     void checkOther(DirectoryEntry neighbour, String path) {
         if (Arrays.equals(name, neighbour.name)) {
             throw new IllegalArgumentException("'" + text() + "' comes twice in directory '" + path
-                    + "': expected each name once, and entries depth first");
+                    + "': expected each name once");
         }
     }
 
@@ -47,12 +47,13 @@ record DirectoryEntry(long hash, byte[] name, DagNode node) {
         return OVERHEAD + name.length + node.cid().size();
     }
 
-    /** Bytes that {@link #write} writes. */
-    int length() {
+    @Override
+    public int length() {
         return HEAD + name.length + node.cid().size();
     }
 
-    void write(ByteBuffer to) {
+    @Override
+    public void write(ByteBuffer to) {
         to.putInt(length()).putLong(hash).putLong(node.cumulativeSize()).put(node.cid().toBytes()).put(name);
     }
 

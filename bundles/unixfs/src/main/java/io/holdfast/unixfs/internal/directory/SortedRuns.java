@@ -7,20 +7,22 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.PriorityQueue;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Entries on disk, in runs that are each sorted by hash. 64 runs become one in the file of the next tier, so that any number of entries
+ * Entries on disk, in runs that are each sorted. 64 runs become one in the file of the next tier, so that any number of entries
  * is read back in order through a few hundred small buffers. The files lie in the folder for temporary files and have no name there:
  * they are gone when they are closed or the process ends.
  */
 @NullMarked
-final class SortedRuns implements AutoCloseable {
+final class SortedRuns<T extends SortedRuns.Item> implements AutoCloseable {
     private static final int RUNS = 64;
     private static final int BUFFER = 8 * 1024;
 
@@ -29,9 +31,25 @@ final class SortedRuns implements AutoCloseable {
     private record Run(long from, long to) {}
 
     private final List<Tier> tiers = new ArrayList<>();
+    private final Comparator<T> order;
+    private final Function<byte[], T> decoder;
 
-    /** Writes a run of these entries, which are sorted by hash. */
-    void add(Iterator<DirectoryEntry> sorted) {
+    /** An entry that takes at most 8 KiB on disk. */
+    interface Item {
+        /** Bytes that {@link #write} writes. */
+        int length();
+
+        /** Writes the length as an int, then the bytes that the decoder gets. */
+        void write(ByteBuffer to);
+    }
+
+    SortedRuns(Comparator<T> order, Function<byte[], T> decoder) {
+        this.order = order;
+        this.decoder = decoder;
+    }
+
+    /** Writes a run of these entries, which are sorted. */
+    void add(Iterator<T> sorted) {
         try {
             add(0, sorted);
         } catch (IOException e) {
@@ -40,7 +58,7 @@ final class SortedRuns implements AutoCloseable {
         }
     }
 
-    private void add(int level, Iterator<DirectoryEntry> sorted) throws IOException {
+    private void add(int level, Iterator<T> sorted) throws IOException {
         if (level == tiers.size()) {
             tiers.add(new Tier(FileChannel.open(Files.createTempFile("holdfast-directory-", null), StandardOpenOption.READ,
                     StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE), new ArrayList<>()));
@@ -54,12 +72,12 @@ final class SortedRuns implements AutoCloseable {
         }
     }
 
-    private static Run write(FileChannel file, Iterator<DirectoryEntry> sorted) throws IOException {
+    private Run write(FileChannel file, Iterator<T> sorted) throws IOException {
         long from = file.size();
         file.position(from);
         ByteBuffer buffer = ByteBuffer.allocate(8 * BUFFER);
         while (sorted.hasNext()) {
-            DirectoryEntry entry = sorted.next();
+            T entry = sorted.next();
             if (entry.length() > buffer.remaining()) {
                 flush(file, buffer);
             }
@@ -77,13 +95,13 @@ final class SortedRuns implements AutoCloseable {
         buffer.clear();
     }
 
-    /** All entries by hash. Nothing is added any more. */
-    Iterator<DirectoryEntry> sorted() {
+    /** All entries in order. Nothing is added any more. */
+    Iterator<T> sorted() {
         return merged(tiers);
     }
 
-    private static Iterator<DirectoryEntry> merged(List<Tier> tiers) {
-        PriorityQueue<RunReader> readers = new PriorityQueue<>((a, b) -> DirectoryEntry.BY_HASH.compare(a.next(), b.next()));
+    private Iterator<T> merged(List<Tier> tiers) {
+        PriorityQueue<RunReader> readers = new PriorityQueue<>((a, b) -> order.compare(a.next(), b.next()));
         tiers.forEach(tier -> tier.runs.forEach(run -> readers.add(new RunReader(tier.file, run))));
         return new Iterator<>() {
             @Override
@@ -92,9 +110,9 @@ final class SortedRuns implements AutoCloseable {
             }
 
             @Override
-            public DirectoryEntry next() {
+            public T next() {
                 RunReader least = readers.remove();
-                DirectoryEntry entry = least.next();
+                T entry = least.next();
                 if (least.advance()) {
                     readers.add(least);
                 }
@@ -104,12 +122,12 @@ final class SortedRuns implements AutoCloseable {
     }
 
     /** Reads one run. */
-    private static final class RunReader {
+    private final class RunReader {
         private final FileChannel file;
         private final long end;
         private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER).limit(0);
         private long position;
-        private @Nullable DirectoryEntry next;
+        private @Nullable T next;
 
         RunReader(FileChannel file, Run run) {
             this.file = file;
@@ -118,7 +136,7 @@ final class SortedRuns implements AutoCloseable {
             advance();
         }
 
-        DirectoryEntry next() {
+        T next() {
             if (next == null) {
                 throw new NoSuchElementException();
             }
@@ -134,7 +152,7 @@ final class SortedRuns implements AutoCloseable {
                 byte[] entry = new byte[buffer.getInt() - Integer.BYTES];
                 fill(entry.length);
                 buffer.get(entry);
-                next = DirectoryEntry.read(entry);
+                next = decoder.apply(entry);
                 return true;
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot read the entries of a large directory back: " + e.getMessage(), e);
