@@ -35,17 +35,17 @@ final class LeafQueue implements AutoCloseable {
         this.codec = codec;
     }
 
-    /** Takes a leaf that holds so many bytes of the file. */
+    /** Takes a leaf that holds so many bytes of the file. Writes one leaf for each, so that back-pressure reaches the caller in time. */
     void add(byte[] block, int fileBytes) {
+        if (!waiting.isEmpty() && (waiting.size() >= MAX_LEAVES || MEMORY.availablePermits() < block.length)) {
+            writeFirst();
+        }
         if (block.length < MIN_LEAF_BYTES || !out.hashes() || !MEMORY.tryAcquire(block.length)) {
             flush();
             write(out.name(codec, block), block, fileBytes);
             return;
         }
         waiting.add(new Leaf(block, fileBytes, ForkJoinTask.adapt(() -> out.name(codec, block)).fork()));
-        while (!waiting.isEmpty() && (waiting.size() > MAX_LEAVES || waiting.getFirst().cid.isDone())) {
-            writeFirst();
-        }
     }
 
     /** Writes all waiting leaves. */
