@@ -46,6 +46,7 @@
             <configuration>
               <includes>
                 <include>**/TestFront.class</include>
+                <include>**/RestListenerContract*.class</include>
               </includes>
             </configuration>
           </execution>

@@ -84,7 +84,7 @@ public final class BulkStream implements AutoCloseable {
     private void run() {
         try (Socket socket = new Socket(rest.getHost(), rest.getPort())) {
             OutputStream out = socket.getOutputStream();
-            out.write((method + " /pins HTTP/1.1\r\nHost: x\r\nConnection: close\r\nTransfer-Encoding: chunked\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+            out.write((method + " /pins HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nTransfer-Encoding: chunked\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
             InputStream in = null;
             while (!stop) {
                 List<Line> lines = lines();

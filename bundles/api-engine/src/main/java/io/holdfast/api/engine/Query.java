@@ -1,10 +1,13 @@
 package io.holdfast.api.engine;
 
+import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The parameters of a request; of several values of one name the first counts, as in Go. */
 public final class Query {
@@ -82,6 +85,25 @@ public final class Query {
             case "0", "f", "F", "FALSE", "false", "False" -> false;
             default -> throw invalid(name);
         };
+    }
+
+    /** A parameter as {@code parse} reads it; null if it is absent or empty. */
+    public <T> @Nullable T value(String name, String expected, Function<String, T> parse) {
+        String text = get(name);
+        try {
+            return text.isEmpty() ? null : parse.apply(text);
+        } catch (IllegalArgumentException e) {
+            throw new ClusterException.Invalid("parameter " + name + ": expected " + expected + ": " + e.getMessage());
+        }
+    }
+
+    /** Reads a CID of a request, with IPFS Cluster's message for a wrong one. */
+    public static Cid cid(String text) {
+        try {
+            return Cid.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new ClusterException.Invalid("error decoding Cid: " + e.getMessage());
+        }
     }
 
     private static ClusterException invalid(String name) {

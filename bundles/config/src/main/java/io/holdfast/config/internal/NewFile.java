@@ -44,6 +44,7 @@ final class NewFile {
         section(tree, Schema.CLUSTER).put("secret", secret());
         // true in IPFS Cluster's new files: there a peer that starts anew is replaced already
         section(tree, Schema.CLUSTER).put("disable_repinning", false);
+        section(tree, "holdfast.http").put("allowed_hosts", List.of("localhost"));
         section(tree, Schema.USE).put("ipfs", "embedded");
         Settings settings = Checker.check(ConfigFiles.SERVICE, tree, env);
         for (String path : written) {

@@ -22,7 +22,8 @@ final class OwnSections {
 
     private static Section http() {
         return Section.of("holdfast.http", "HOLDFAST_HTTP_",
-                Key.texts("gateway_listen_multiaddress", Rule.LISTENERS_OR_NONE, "/ip4/127.0.0.1/tcp/8081"));
+                Key.texts("gateway_listen_multiaddress", Rule.LISTENERS_OR_NONE, "/ip4/127.0.0.1/tcp/8081"),
+                Key.texts("allowed_hosts", Rule.HOST_NAMES));
     }
 
     private static Section tracker() {

@@ -26,6 +26,8 @@ record Rule(String expected, Predicate<Object> holds) {
     static final Rule DAEMON = new Rule("a multiaddress with /tcp/<port>, or /unix/<path>", v -> address((String) v)
             && ((String) v).matches("/(ip4|ip6|dns|dns4|dns6)/[^/]+/tcp/[1-9]\\d*(/http|/https|/tls|/tls/http)?|/unix/.*[^/]"));
     static final Rule ADDRESSES = new Rule("multiaddresses", v -> texts(v).stream().allMatch(Rule::address));
+    static final Rule HOST_NAMES = new Rule("host names without scheme or port, such as node.example.org or *.example.org",
+            v -> texts(v).stream().allMatch(name -> name.matches("\\*?[\\w.-]*")));
     static final Rule SOME_ADDRESSES = new Rule("at least one multiaddress",
             v -> !texts(v).isEmpty() && texts(v).stream().allMatch(Rule::address));
     static final Rule LISTENERS = new Rule("at least one /ip4/<address>/tcp/<port>, /ip6/<address>/tcp/<port> or /unix/<path>",

@@ -1,6 +1,7 @@
 package io.holdfast.spi.api;
 
 import jakarta.servlet.http.HttpServletRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -24,6 +25,21 @@ public interface Access {
     /** A token that stands for the credentials of this request from now on; empty = it has none, or none are asked for. */
     default Optional<String> token(String slot, HttpServletRequest request) {
         return Optional.empty();
+    }
+
+    /** A token that stands for the credentials of this request for so long; empty also if this service has no tokens that expire. */
+    default Optional<String> token(String slot, HttpServletRequest request, Duration lifetime) {
+        return Optional.empty();
+    }
+
+    /** Whether a browser sends this request for a page of another origin. False for command lines and libraries. Source: Fetch Metadata. */
+    static boolean isOtherSite(HttpServletRequest request) {
+        String site = request.getHeader("Sec-Fetch-Site");
+        if (site != null) {
+            return !site.equals("same-origin") && !site.equals("none");
+        }
+        String origin = request.getHeader("Origin");
+        return origin != null && !origin.replaceFirst("^https?://", "").equalsIgnoreCase(request.getHeader("Host"));
     }
 
     /**

@@ -95,7 +95,7 @@ class BadInputIT {
     }
 
     private String add(String body, int length, boolean half) throws IOException {
-        return raw(("POST /add HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Type: multipart/form-data; boundary=" + BOUNDARY
+        return raw(("POST /add HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Type: multipart/form-data; boundary=" + BOUNDARY
                 + "\r\nContent-Length: " + length + "\r\n\r\n" + body).getBytes(StandardCharsets.ISO_8859_1), half);
     }
 
@@ -129,7 +129,7 @@ class BadInputIT {
         "POST   | /add                                        | 400 | multipart",
     })
     void malformedRequests(String method, String path, int status, String text) throws Exception {
-        String answer = raw(method + " " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
+        String answer = raw(method + " " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
         assertThat(status(answer)).as(answer).isEqualTo(status);
         if (text != null) {
             assertThat(answer).contains(text);
@@ -142,7 +142,7 @@ class BadInputIT {
         "replication-min=x,replication-min"})
     void addOptionsThatCannotBeHonoured(String query, String text) throws IOException {
         String body = String.format(FILE, "f", "content") + END;
-        String answer = raw("POST /add?" + query + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Type: multipart/form-data; boundary="
+        String answer = raw("POST /add?" + query + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Type: multipart/form-data; boundary="
                 + BOUNDARY + "\r\nContent-Length: " + body.length() + "\r\n\r\n" + body);
         assertThat(status(answer)).as(answer).isEqualTo(400);
         assertThat(answer).contains(text);
@@ -164,8 +164,8 @@ class BadInputIT {
 
     @Test
     void oversizedHeaders() throws IOException {
-        assertThat(status(raw("GET /id HTTP/1.1\r\nHost: x\r\nX-Long: " + "a".repeat(100_000) + "\r\n\r\n"))).isEqualTo(431);
-        assertThat(status(raw("GET /" + "a".repeat(100_000) + " HTTP/1.1\r\nHost: x\r\n\r\n"))).isEqualTo(431);
+        assertThat(status(raw("GET /id HTTP/1.1\r\nHost: localhost\r\nX-Long: " + "a".repeat(100_000) + "\r\n\r\n"))).isEqualTo(431);
+        assertThat(status(raw("GET /" + "a".repeat(100_000) + " HTTP/1.1\r\nHost: localhost\r\n\r\n"))).isEqualTo(431);
         String answer = add("--" + BOUNDARY + "\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a\"\r\nX-Long: "
                 + "a".repeat(1_000_000) + "\r\n\r\nx\r\n" + END);
         assertThat(status(answer)).as(answer).isEqualTo(400);
@@ -181,7 +181,7 @@ class BadInputIT {
 
     @Test
     void aBodyWhereNoneIsWanted() throws IOException {
-        byte[] head = ("POST /pins/nonsense HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: 67108864\r\n\r\n")
+        byte[] head = ("POST /pins/nonsense HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: 67108864\r\n\r\n")
                 .getBytes(StandardCharsets.ISO_8859_1);
         byte[] request = new byte[head.length + (64 << 20)];
         System.arraycopy(head, 0, request, 0, head.length);
@@ -192,13 +192,13 @@ class BadInputIT {
     void invalidUtf8AndEscapes() throws IOException {
         assertThat(status(add(String.format(FILE, "\u00ff\u00fe", "x") + END))).isEqualTo(400);
         assertThat(status(add(String.format(FILE, "%ff%fe", "x") + END))).isEqualTo(400);
-        assertThat(status(raw("POST /pins/" + GOOD + "?name=%ff%fe HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"))).isEqualTo(400);
+        assertThat(status(raw("POST /pins/" + GOOD + "?name=%ff%fe HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"))).isEqualTo(400);
     }
 
     @Test
     void deepJson() throws IOException {
         String json = "[".repeat(1_000_000);
-        String answer = raw("POST /peers HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Type: application/json\r\nContent-Length: "
+        String answer = raw("POST /peers HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Type: application/json\r\nContent-Length: "
                 + json.length() + "\r\n\r\n" + json);
         assertThat(status(answer)).as(answer).isIn(0, 400, 404, 405);
     }
@@ -211,7 +211,7 @@ class BadInputIT {
             for (int i = 0; i < 200; i++) {
                 Socket s = new Socket(rest.getHost(), rest.getPort());
                 slow.add(s);
-                s.getOutputStream().write(("POST /add?chunker=size-2096896 HTTP/1.1\r\nHost: x\r\nContent-Type: multipart/form-data; boundary="
+                s.getOutputStream().write(("POST /add?chunker=size-2096896 HTTP/1.1\r\nHost: localhost\r\nContent-Type: multipart/form-data; boundary="
                         + BOUNDARY + "\r\nContent-Length: 1000000\r\n\r\n" + String.format(FILE, "f" + i, "x")).getBytes(StandardCharsets.ISO_8859_1));
                 if (i % 20 == 0) {
                     theNodeAnswers();
@@ -234,8 +234,8 @@ class BadInputIT {
             for (int i = 0; i < 200; i++) {
                 Socket s = new Socket(rest.getHost(), rest.getPort());
                 slow.add(s);
-                String begun = i % 2 == 0 ? "GET /id HTTP/1.1\r\nHost: x\r\nX-Slow: "
-                        : "POST /add HTTP/1.1\r\nHost: x\r\nContent-Type: multipart/form-data; boundary=" + BOUNDARY
+                String begun = i % 2 == 0 ? "GET /id HTTP/1.1\r\nHost: localhost\r\nX-Slow: "
+                        : "POST /add HTTP/1.1\r\nHost: localhost\r\nContent-Type: multipart/form-data; boundary=" + BOUNDARY
                         + "\r\nContent-Length: 1000000\r\n\r\n--" + BOUNDARY + "\r\nContent-Disposition: form-data; name=\"file\"; filename=\"f" + i;
                 s.getOutputStream().write(begun.getBytes(StandardCharsets.ISO_8859_1));
             }

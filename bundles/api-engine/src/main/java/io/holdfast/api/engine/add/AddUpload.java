@@ -31,6 +31,8 @@ public final class AddUpload implements ReadListener {
     private final Exchange exchange;
     private final AddQuery query;
     private final AddAnswer answer;
+    /** With {@code root-only}: the newest line. */
+    private volatile AddedOutput heldLine;
     private final MultipartParser parser;
     private final Timer timer;
     private final byte[] buffer = new byte[BUFFER];
@@ -58,7 +60,7 @@ public final class AddUpload implements ReadListener {
 
     /** @throws ClusterException when the cluster refuses the parameters; nothing has been read then */
     public void start(Cluster cluster) {
-        adder = cluster.add(query.params(), answer::line);
+        adder = cluster.add(query.params(), query.rootOnly() ? line -> heldLine = line : answer::line);
         adder.paceOutput(() -> answer.pending() > MAX_PENDING ? answer.taken() : NOTHING);
         exchange.done.whenComplete((r, e) -> adder.close());
         try {
@@ -274,6 +276,9 @@ public final class AddUpload implements ReadListener {
     private CompletionStage<?> finish() {
         over = true;
         return adder.finish().handle((root, e) -> {
+            if (e == null && heldLine != null) {
+                answer.line(heldLine);
+            }
             discard.after(e != null ? answer.fail(e) : answer.end(), exchange);
             return null;
         });

@@ -1,6 +1,7 @@
 package io.holdfast.api.proxy.internal;
 
 import io.holdfast.api.engine.Exchange;
+import io.holdfast.spi.api.Access;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,11 @@ final class KuboHeaders {
     /** Completes when the answer has them. Does not fail. */
     CompletionStage<Void> copyTo(Exchange x) {
         return cors(x).thenCompose(v -> copied()).thenAccept(headers -> set(x, headers, settings.get().copied()));
+    }
+
+    /** Whether the request comes from another web site, which the daemon does not allow. To be asked after {@link #copyTo}. */
+    static boolean isForeign(Exchange x) {
+        return Access.isOtherSite(x.request) && !x.response.containsHeader("Access-Control-Allow-Origin");
     }
 
     private CompletionStage<Void> cors(Exchange x) {

@@ -116,6 +116,10 @@ public final class ProxyApi implements Api {
     private record Command(BiConsumer<Exchange, Query> work, Query query) {}
 
     private static void run(Exchange x, Command command) {
+        if (KuboHeaders.isForeign(x)) {
+            x.bare(HttpServletResponse.SC_FORBIDDEN);
+            return;
+        }
         try {
             command.work.accept(x, command.query);
         } catch (RuntimeException e) {

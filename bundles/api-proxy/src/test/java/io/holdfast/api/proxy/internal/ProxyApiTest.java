@@ -62,6 +62,14 @@ class ProxyApiTest {
     }
 
     @Test
+    void aWebSiteThatTheDaemonDoesNotAllowChangesNothing() throws Exception {
+        pin(ONE, PinMode.RECURSIVE, "");
+        assertThat(post("pin/rm?arg=" + ONE, "Origin: http://other.example").status()).isEqualTo(403);
+        assertThat(RawHttp.ask(front.address(), "GET", "/api/v0/pin/rm?arg=" + ONE, "Sec-Fetch-Site: cross-site").status()).isEqualTo(403);
+        assertThat(cluster.pins).hasSize(1);
+    }
+
+    @Test
     void pinsAndUnpinsSeveralInTheCluster() throws Exception {
         assertThat(post("pin/add?arg=/ipfs/" + ONE + "&arg=/ipfs/" + OTHER + "&name=n&recursive=false").body())
                 .isEqualTo("{\"Pins\":[\"" + ONE + "\",\"" + OTHER + "\"]}\n");

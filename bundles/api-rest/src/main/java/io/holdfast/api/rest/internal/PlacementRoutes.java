@@ -1,9 +1,10 @@
 package io.holdfast.api.rest.internal;
 
+import static io.holdfast.api.engine.Query.cid;
+
 import io.holdfast.api.engine.Exchange;
 import io.holdfast.api.engine.JsonLine;
 import io.holdfast.api.engine.Router;
-import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.spi.cluster.Cluster;
 import io.holdfast.spi.monitor.Monitor;
@@ -56,14 +57,6 @@ final class PlacementRoutes {
     private Placement placement() {
         return cluster.placement()
                 .orElseThrow(() -> new ClusterException.NotReady("nobody looks after where pins are", Duration.ofSeconds(1)));
-    }
-
-    private static Cid cid(String text) {
-        try {
-            return Cid.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw new ClusterException.Invalid("error decoding Cid: " + e.getMessage());
-        }
     }
 
     /** The statuses of the pins that fewer peers hold than they need. */

@@ -3,6 +3,7 @@ package io.holdfast.api.rest.internal;
 import io.holdfast.api.engine.ApiConfig;
 import io.holdfast.api.engine.ApiEngine;
 import io.holdfast.api.engine.ApiSettings;
+import io.holdfast.api.engine.Exchange;
 import io.holdfast.api.engine.Failure;
 import io.holdfast.api.engine.Router;
 import io.holdfast.spi.api.Access;
@@ -99,12 +100,22 @@ public final class RestApi implements Api {
     @Override
     public boolean isOpen(HttpServletRequest request) {
         String path = request.getRequestURI();
-        return request.getMethod().equals("GET") && (path.equals("/health") || path.equals(Readiness.PATH));
+        return request.getMethod().equals("GET") && (path.equals("/health") || path.equals(Readiness.PATH)) || isBrowserAtRoot(request);
+    }
+
+    private static boolean isBrowserAtRoot(HttpServletRequest request) {
+        return request.getMethod().equals("GET") && request.getRequestURI().equals("/")
+                && String.valueOf(request.getHeader("Accept")).contains("text/html");
+    }
+
+    private static void toWebConsole(Exchange x) {
+        x.response.setHeader("Location", "ui/");
+        x.bare(HttpServletResponse.SC_FOUND);
     }
 
     @Override
     public CompletionStage<Void> handle(HttpServletRequest request, HttpServletResponse response) {
-        return engine.answer(request, response, router::route);
+        return engine.answer(request, response, isBrowserAtRoot(request) ? RestApi::toWebConsole : router::route);
     }
 
     @Override

@@ -1,7 +1,10 @@
 package io.holdfast.api.rest.internal;
 
+import static io.holdfast.api.engine.Query.cid;
+
 import io.holdfast.api.engine.Exchange;
 import io.holdfast.api.engine.JsonLine;
+import io.holdfast.api.engine.ListQuery;
 import io.holdfast.api.engine.OpenApiRoute;
 import io.holdfast.api.engine.Query;
 import io.holdfast.api.engine.Router;
@@ -117,14 +120,6 @@ final class Routes {
 
     private static Query query(Exchange x) {
         return Query.parse(x.request.getQueryString());
-    }
-
-    private static Cid cid(String text) {
-        try {
-            return Cid.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw new ClusterException.Invalid("error decoding Cid: " + e.getMessage());
-        }
     }
 
     /** As in IPFS Cluster, a pin by CID is recursive whatever its mode says; only the path route pins directly. */

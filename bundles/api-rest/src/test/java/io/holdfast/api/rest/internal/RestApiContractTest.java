@@ -1,13 +1,11 @@
 package io.holdfast.api.rest.internal;
 
-import io.holdfast.http.internal.TestFront;
+import io.holdfast.http.internal.RestListenerContract;
 import io.holdfast.http.internal.access.ListenerAccess;
 import io.holdfast.model.Cid;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinOptions;
 import io.holdfast.spi.api.Api;
-import io.holdfast.spi.part.Parts;
-import io.holdfast.testkit.api.ApiContract;
 import io.holdfast.testkit.api.FakeCluster;
 import io.holdfast.testkit.node.TestNode;
 import io.holdfast.testkit.parts.TestParts;
@@ -17,7 +15,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 
-class RestApiContractTest extends ApiContract {
+class RestApiContractTest extends RestListenerContract {
     private final FakeCluster cluster = new FakeCluster();
 
     RestApiContractTest() {
@@ -39,27 +37,6 @@ class RestApiContractTest extends ApiContract {
     @Override
     protected void close(Api api) {
         ((RestApi) api).stop();
-    }
-
-    @Override
-    protected Front front(Parts parts) {
-        TestFront front = new TestFront(parts, "rest");
-        return new Front() {
-            @Override
-            public String address() {
-                return front.address();
-            }
-
-            @Override
-            public void close() {
-                front.close();
-            }
-        };
-    }
-
-    @Override
-    protected String slot() {
-        return "rest";
     }
 
     @Override

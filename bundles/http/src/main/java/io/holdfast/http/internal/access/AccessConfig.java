@@ -4,7 +4,7 @@ package io.holdfast.http.internal.access;
 public @interface AccessConfig {
     String basic__auth__credentials() default "";
 
-    String[] cors__allowed__origins() default {"*"};
+    String[] cors__allowed__origins() default {};
 
     String[] cors__allowed__methods() default {"GET"};
 

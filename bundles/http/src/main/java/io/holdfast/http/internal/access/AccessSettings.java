@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * What the configuration of one listener says, checked.
  *
  * @param credentials user to password; null = everyone may ask
- * @param origins     of web pages that may read the answers; empty or {@code *} = all
+ * @param origins     of web pages that may read the answers; empty = none; {@code *} = all
  * @param methods     that those may use; empty = GET, POST and HEAD
  * @param headers     that those may send; empty = the harmless ones
  * @param exposed     headers of the answers that those may read

@@ -45,11 +45,17 @@ final class Auth {
                 List.of(challenges).stream().map(c -> new Header("WWW-Authenticate", c)).toList());
     }
 
-    /** A token for who asks; empty when that is nobody. */
-    Optional<String> token(HttpServletRequest request) {
+    /** A token for the user of this request, valid until this second at most; empty if there is no user. */
+    Optional<String> token(HttpServletRequest request, long expiry) {
         String user = credentials == null ? null : user(request, credentials);
         String password = user == null || credentials == null ? null : credentials.get(user);
-        return user == null || password == null ? Optional.empty() : Optional.of(Jwt.issue(user, password));
+        if (user == null || password == null) {
+            return Optional.empty();
+        }
+        // A token must not buy one that outlives it.
+        String given = header(request);
+        long latest = is(given, "Bearer ") ? Jwt.expiry(given.substring(7).trim()) : Jwt.NEVER;
+        return Optional.of(Jwt.issue(user, password, Math.min(expiry, latest)));
     }
 
     /** The user that the request proves to come from; null for none. */

@@ -1,5 +1,6 @@
 package io.holdfast.http.internal.access;
 
+import io.holdfast.spi.api.Access;
 import io.holdfast.spi.api.Access.Header;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
@@ -11,9 +12,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Which web pages may read the answers. Source: the behaviour of rs/cors, which IPFS Cluster uses. */
+/**
+ * Decides which web pages may read answers and make changes. Source: the behaviour of rs/cors, which IPFS Cluster uses.
+ * Differs: an empty list of origins names nobody.
+ */
 @NullMarked
 final class Cors {
+    private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
     private static final List<String> DEFAULT_HEADERS = List.of("Accept", "Content-Type", "X-Requested-With");
     private final List<String> origins;
     private final boolean allOrigins;
@@ -26,7 +31,7 @@ final class Cors {
 
     Cors(AccessSettings s) {
         origins = s.origins().stream().map(o -> o.toLowerCase(Locale.ROOT)).toList();
-        allOrigins = origins.isEmpty() || origins.contains("*");
+        allOrigins = origins.contains("*");
         s.methods().forEach(m -> methods.add(m.toUpperCase(Locale.ROOT)));
         if (methods.isEmpty()) {
             methods.addAll(List.of("GET", "POST", "HEAD"));
@@ -42,6 +47,17 @@ final class Cors {
     /** Whether a browser asks what it may ask. */
     static boolean isPreflight(HttpServletRequest request) {
         return request.getMethod().equals("OPTIONS") && !text(request.getHeader("Access-Control-Request-Method")).isEmpty();
+    }
+
+    /** Whether a page of another site asks for a change without permission. A browser sends a plain POST without a preflight. */
+    boolean isForeignChange(HttpServletRequest request) {
+        return !READING.contains(request.getMethod()) && Access.isOtherSite(request)
+                && !mayChange(text(request.getHeader("Origin")).toLowerCase(Locale.ROOT), request.getMethod());
+    }
+
+    /** IPFS Cluster's new files allow GET to {@code *}, which must not open POST to every site. */
+    private boolean mayChange(String origin, String method) {
+        return origins.stream().anyMatch(allowed -> allowed.equals("*") ? isAllowed(method) : fits(allowed, origin));
     }
 
     /** What the answer tells the browser. */
@@ -97,7 +113,7 @@ final class Cors {
     }
 
     /** One star in it stands for anything. */
-    private static boolean fits(String allowed, String origin) {
+    static boolean fits(String allowed, String origin) {
         int star = allowed.indexOf('*');
         return star < 0 ? allowed.equals(origin)
                 : origin.length() >= allowed.length() - 1 && origin.startsWith(allowed.substring(0, star))

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.holdfast.model.json.Json;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -17,14 +18,25 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** JSON Web Tokens with a MAC, keyed by the password of the user in {@code iss}. Source: RFC 7519, RFC 7518 §3.2. */
 final class Jwt {
+    /** As an expiry. */
+    static final long NEVER = Long.MAX_VALUE;
     private static final Base64.Encoder ENCODER = Base64.getUrlEncoder().withoutPadding();
     private static final JsonFactory JSON = new JsonFactory();
 
     private Jwt() {}
 
-    static String issue(String user, String password) {
-        String signed =
-                encode("{\"alg\":\"HS256\",\"typ\":\"JWT\"}") + "." + encode("{\"iss\":" + Json.toText(to -> to.writeString(user)) + "}");
+    /** When a valid token expires, in seconds since 1970. */
+    static long expiry(String token) {
+        try {
+            return seconds(claims(token.substring(token.indexOf('.') + 1, token.lastIndexOf('.'))), "exp", NEVER);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static String issue(String user, String password, long expiry) {
+        String claims = "{\"iss\":" + Json.toText(to -> to.writeString(user)) + (expiry == NEVER ? "" : ",\"exp\":" + expiry) + "}";
+        String signed = encode("{\"alg\":\"HS256\",\"typ\":\"JWT\"}") + "." + encode(claims);
         return signed + "." + ENCODER.encodeToString(mac("HmacSHA256", password, signed));
     }
 

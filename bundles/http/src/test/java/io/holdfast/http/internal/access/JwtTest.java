@@ -17,7 +17,7 @@ class JwtTest {
     void tokens_are_checked() {
         // made elsewhere: HS256, iss=ann, key "secret"
         String fixed = "eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9.eyJpc3MiOiJhbm4ifQ";
-        assertThat(Jwt.issue("ann", "secret")).startsWith(fixed + ".");
+        assertThat(Jwt.issue("ann", "secret", Jwt.NEVER)).startsWith(fixed + ".");
         for (String claims : List.of("{\"iss\":\"ann\",\"exp\":1}", "{\"iss\":\"ann\",\"nbf\":99999999999}",
                 "{\"iss\":\"ann\",\"exp\":\"x\"}",
                 "{\"iss\":\"eve\"}", "{}", "[]", "{\"iss\":[\"ann\"]}", "{\"iss\":\"bob\"}", "{\"iss\":\"ann\"", "[".repeat(5000))) {

@@ -1,13 +1,11 @@
-package io.holdfast.api.rest.internal;
+package io.holdfast.api.engine;
 
-import io.holdfast.api.engine.Query;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.PinFilter;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /**
  * What of a listing is wanted, beside IPFS Cluster's own parameters: {@code name}, {@code prefix}, {@code meta.<key>},
@@ -16,13 +14,13 @@ import java.util.function.Function;
  * @param after null = from the first
  * @param limit 0 = all
  */
-record ListQuery(PinFilter pins, Cid after, int limit) {
+public record ListQuery(PinFilter pins, Cid after, int limit) {
     private static final String META = "meta.";
 
     /** @throws ClusterException.Invalid for the first parameter that cannot be read: names it, what was found and what is expected */
-    static ListQuery parse(Query q) {
-        PinFilter pins = new PinFilter(q.get("name"), q.get("prefix"), metadata(q), value(q, "allocation", "a peer ID", PeerId::parse));
-        return new ListQuery(pins, value(q, "after", "a CID", Cid::parse), limit(q.get("limit")));
+    public static ListQuery parse(Query q) {
+        PinFilter pins = new PinFilter(q.get("name"), q.get("prefix"), metadata(q), q.value("allocation", "a peer ID", PeerId::parse));
+        return new ListQuery(pins, q.value("after", "a CID", Cid::parse), limit(q.get("limit")));
     }
 
     private static Map<String, String> metadata(Query q) {
@@ -36,15 +34,6 @@ record ListQuery(PinFilter pins, Cid after, int limit) {
             }
         });
         return metadata;
-    }
-
-    private static <T> T value(Query q, String name, String expected, Function<String, T> parse) {
-        String text = q.get(name);
-        try {
-            return text.isEmpty() ? null : parse.apply(text);
-        } catch (IllegalArgumentException e) {
-            throw new ClusterException.Invalid("parameter " + name + ": expected " + expected + ": " + e.getMessage());
-        }
     }
 
     private static int limit(String text) {
@@ -63,11 +52,12 @@ record ListQuery(PinFilter pins, Cid after, int limit) {
     }
 
     private static ClusterException badLimit(String text) {
-        return new ClusterException.Invalid("parameter limit: found '" + text + "', expected a whole number from 1 to " + Integer.MAX_VALUE);
+        return new ClusterException.Invalid(
+                "parameter limit: found '" + text + "', expected a whole number from 1 to " + Integer.MAX_VALUE);
     }
 
     /** Whether nothing is asked for that IPFS Cluster does not know. */
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return pins.isAll() && after == null && limit == 0;
     }
 }
