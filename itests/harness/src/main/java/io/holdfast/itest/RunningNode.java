@@ -60,7 +60,7 @@ public final class RunningNode implements AutoCloseable {
         }
     }
 
-    /** Waits until {@code GET /version} is answered with 200, and all that comes after the REST API is there too. */
+    /** Waits until {@code GET /version} is answered with 200 or asks for a password, and all that comes after the REST API is there too. */
     public RunningNode awaitServing(Duration bound) {
         try {
             Eventually.eventually("HTTP 200 from a new node", bound, () -> {
@@ -68,7 +68,7 @@ public final class RunningNode implements AutoCloseable {
                     throw new AssertionError("the node has ended with " + process.exitValue() + ":\n" + String.join("\n", log));
                 }
                 return get("/version").statusCode();
-            }, status -> status == 200);
+            }, status -> status == 200 || status == 401);
             awaitLog(bound, line -> line.contains(" started in "));
         } catch (AssertionError e) {
             close();

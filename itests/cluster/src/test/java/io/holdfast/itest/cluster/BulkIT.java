@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.itest.BulkStream;
 import io.holdfast.itest.Ledger;
+import io.holdfast.itest.Member;
 import io.holdfast.itest.Shell;
 import io.holdfast.testkit.ipfs.DagPb;
 import io.holdfast.testkit.ipfs.FakeIpfsDaemon;

@@ -4,6 +4,7 @@ import static io.holdfast.itest.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.itest.Load;
+import io.holdfast.itest.Member;
 import io.holdfast.itest.RunningNode;
 import io.holdfast.itest.Shell;
 import io.holdfast.testkit.ipfs.FakeIpfsDaemon;

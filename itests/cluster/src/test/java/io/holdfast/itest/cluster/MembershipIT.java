@@ -4,6 +4,7 @@ import static io.holdfast.itest.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.itest.Distribution;
+import io.holdfast.itest.Member;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

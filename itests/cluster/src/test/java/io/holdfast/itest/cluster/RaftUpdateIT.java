@@ -3,6 +3,7 @@ package io.holdfast.itest.cluster;
 import static io.holdfast.itest.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.itest.Member;
 import io.holdfast.itest.RunningNode;
 import io.holdfast.itest.Shell;
 import java.io.IOException;

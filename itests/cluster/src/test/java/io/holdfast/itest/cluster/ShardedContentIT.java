@@ -3,6 +3,7 @@ package io.holdfast.itest.cluster;
 import static io.holdfast.itest.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.itest.Member;
 import io.holdfast.itest.RunningNode;
 import java.io.IOException;
 import java.net.URI;

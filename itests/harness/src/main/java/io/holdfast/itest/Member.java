@@ -1,10 +1,7 @@
-package io.holdfast.itest.cluster;
+package io.holdfast.itest;
 
 import static io.holdfast.itest.Eventually.eventually;
 
-import io.holdfast.itest.Distribution;
-import io.holdfast.itest.Ports;
-import io.holdfast.itest.RunningNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** One packed node with raft, on loopback, that is started and ended as a test likes. */
-final class Member implements AutoCloseable {
+public final class Member implements AutoCloseable {
     private static final Duration BOUND = Duration.ofMinutes(1);
     /** Several may start at the same time, beside a load. */
     private static final Duration START = Duration.ofMinutes(2);
@@ -25,15 +22,15 @@ final class Member implements AutoCloseable {
     private static final Pattern ID = Pattern.compile("\"id\":\\s*\"([^\"]+)\"");
     private static final Pattern LINE_ID = Pattern.compile("^\\{\"id\":\"([^\"]+)\".*", Pattern.MULTILINE);
 
-    final Path data;
-    final String id;
+    public final Path data;
+    public final String id;
     private final int port;
     private final Map<String, String> env = new HashMap<>();
     private Distribution distribution = Distribution.get();
     private RunningNode node;
 
     /** Has an identity, and raft without anybody to found with. */
-    Member(Path data) throws IOException {
+    public Member(Path data) throws IOException {
         this.data = data;
         Distribution.Result made = Distribution.get().run(data, Map.of(), "init");
         if (made.status() != 0) {
@@ -51,7 +48,7 @@ final class Member implements AutoCloseable {
     }
 
     /** Founds with these, at the first start. */
-    void found(List<Member> others) throws IOException {
+    public void found(List<Member> others) throws IOException {
         String ids = others.stream().map(o -> '"' + o.id + '"').collect(Collectors.joining(","));
         Files.writeString(data.resolve("service.json"), """
                 {"cluster":{},"api":{"restapi":{}},"consensus":{"raft":{"init_peerset":[%s]}}}
@@ -60,66 +57,67 @@ final class Member implements AutoCloseable {
     }
 
     /** Begins alone, with a consensus that knows nobody else. */
-    void local() throws IOException {
+    public void local() throws IOException {
         Files.writeString(data.resolve("service.json"), """
                 {"cluster":{},"api":{"restapi":{}}}
                 """);
     }
 
     /** From the next start on it is a node of this distribution. */
-    void use(Distribution other) {
+    public void use(Distribution other) {
         distribution = other;
     }
 
-    Distribution distribution() {
+    public Distribution distribution() {
         return distribution;
     }
 
-    void set(String variable, String value) {
+    public void set(String variable, String value) {
         env.put(variable, value);
     }
 
-    String address() {
+    public String address() {
         return "/ip4/127.0.0.1/tcp/" + port + "/p2p/" + id;
     }
 
-    void start(String... args) {
+    public void start(String... args) {
         launch(args);
         serving();
     }
 
     /** As {@link #start}, without waiting. */
-    void launch(String... args) {
+    public void launch(String... args) {
         node = distribution.launch(data, env, args);
     }
 
-    void serving() {
+    public void serving() {
         node.awaitServing(START);
     }
 
-    RunningNode node() {
+    public RunningNode node() {
         return node;
     }
 
     /** Pins, whatever the cluster goes through. */
-    void pin(String cid) {
+    public void pin(String cid) {
         eventually(cid + " is pinned", BOUND, () -> node.post("/pins/" + cid).statusCode(), status -> status == 200);
     }
 
     /** The peers that it lists; none with an error. */
-    List<String> peers() throws IOException, InterruptedException {
+    public List<String> peers() throws IOException, InterruptedException {
         String body = node.get("/peers").body();
         return LINE_ID.matcher(body).results().filter(r -> r.group().contains("\"error\":\"\"")).map(r -> r.group(1)).sorted().toList();
     }
 
-    void sees(Member... members) {
+    public void sees(Member... members) {
         List<String> ids = List.of(members).stream().map(m -> m.id).sorted().toList();
         eventually(data.getFileName() + " sees " + ids, BOUND, this::peers, ids::equals);
     }
 
-    void has(String... cids) {
+    public void has(String... cids) {
         for (String cid : cids) {
-            eventually(data.getFileName() + " has " + cid, BOUND, () -> node.get("/allocations/" + cid).statusCode(), status -> status == 200);
+            eventually(data.getFileName() + " has " + cid, BOUND, () -> node.get("/allocations/" + cid).statusCode(),
+                    status -> status == 200);
         }
     }
 

@@ -1,0 +1,58 @@
+# Alert rules for Prometheus: name this file under rule_files. They expect one scrape job for each cluster, whose name begins with "holdfast".
+groups:
+  - name: holdfast
+    rules:
+      - alert: HoldfastPeerDown
+        expr: up{job=~"holdfast.*"} == 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} does not answer. Start it, or remove it from the cluster."
+      - alert: HoldfastNotReady
+        expr: holdfast_ready == 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} is not ready. GET /health/ready says why."
+      - alert: HoldfastPinsShort
+        expr: max by (job) (holdfast_pins_short) > 0
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} pins have too few peers. Join another peer."
+      - alert: HoldfastDaemonDown
+        expr: holdfast_ipfs_up == 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot reach its kubo. Start the daemon."
+      - alert: HoldfastPinsFail
+        expr: ipfscluster_pins_pin_error > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} pins fail on {{ $labels.instance }}. The web console shows their errors."
+      - alert: HoldfastQueueStuck
+        expr: ipfscluster_pins_pin_queued > 0 and rate(ipfscluster_pins_pin_add[15m]) == 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} starts none of its queued pins. Check its daemon and its disk."
+      - alert: HoldfastUnpinsHeld
+        expr: holdfast_tracker_held_unpins > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} unpins on {{ $labels.instance }} wait for you. Run holdfast exec unpins."
+      - alert: HoldfastChangesFail
+        expr: rate(holdfast_consensus_changes_failed_total[5m]) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Changes of the pinset fail on {{ $labels.instance }}. Read its log."
+      - alert: HoldfastMemberBehind
+        expr: holdfast_raft_member_lag > 10000
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.peer }} is {{ $value }} entries behind the leader. Check its disk and its network."
