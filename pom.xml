@@ -97,6 +97,8 @@
       <dependency><groupId>io.holdfast</groupId><artifactId>api-rest</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.holdfast</groupId><artifactId>api-proxy</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.holdfast</groupId><artifactId>api-pinsvc</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.holdfast</groupId><artifactId>api-overview</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.holdfast</groupId><artifactId>web</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.holdfast</groupId><artifactId>config</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.holdfast</groupId><artifactId>console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.holdfast</groupId><artifactId>shell</artifactId><version>${project.version}</version></dependency>

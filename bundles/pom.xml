@@ -43,6 +43,8 @@
     <module>api-engine</module>
     <module>api-rest</module>
     <module>api-pinsvc</module>
+    <module>api-overview</module>
+    <module>web</module>
     <module>api-proxy</module>
     <module>metrics</module>
     <module>config</module>

@@ -67,6 +67,8 @@
     <dependency><groupId>io.holdfast</groupId><artifactId>api-rest</artifactId></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>api-proxy</artifactId></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>api-pinsvc</artifactId></dependency>
+    <dependency><groupId>io.holdfast</groupId><artifactId>api-overview</artifactId></dependency>
+    <dependency><groupId>io.holdfast</groupId><artifactId>web</artifactId></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>metrics</artifactId></dependency>
   </dependencies>
 </project>

@@ -44,4 +44,12 @@
       </plugins>
     </pluginManagement>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- needs Chromium, and downloads Playwright -->
+      <id>interop</id>
+      <modules><module>browser</module></modules>
+    </profile>
+  </profiles>
 </project>

@@ -4,6 +4,7 @@ import io.holdfast.model.Cid;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 
 /** Reads DAGs: links for walks, paths, nodes. Nothing here blocks or keeps anything. */
@@ -21,6 +22,14 @@ public final class UnixFs {
         NoSuchPathException(String message) {
             super(message, null, false, false);
         }
+    }
+
+    /** The bytes of a whole DAG, as its root block states them; empty for codecs whose links carry no sizes. */
+    public static OptionalLong dagSize(Cid root, ByteBuffer block) {
+        if (root.codec() == Cid.DAG_PB) {
+            return OptionalLong.of(block.remaining() + DagPb.read(block.duplicate()).links().stream().mapToLong(DagPb.Link::size).sum());
+        }
+        return root.codec() == Cid.RAW ? OptionalLong.of(block.remaining()) : OptionalLong.empty();
     }
 
     /** Whether {@link #links} can read this codec. */

@@ -28,6 +28,8 @@ final class DemoTexts {
         String on = home.script() + " --config ";
         StringBuilder text = new StringBuilder("""
 
+                Open the web console in a browser: %3$s/ui/
+
                 Try next, in another terminal:
                   # who is connected to whom, and what is pinned where
                   %1$s%2$s exec holdfast:graph

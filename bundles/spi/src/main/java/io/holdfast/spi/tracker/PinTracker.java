@@ -9,7 +9,9 @@ import io.holdfast.model.TrackerStatus;
 import io.holdfast.spi.ipfs.RepoCapacity;
 import io.holdfast.spi.stream.Feed;
 import io.holdfast.spi.stream.Feeds;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.osgi.annotation.versioning.ConsumerType;
@@ -96,6 +98,11 @@ public interface PinTracker {
     /** Whether failed operations are tried again without being asked; if not, the core calls {@link #recoverAll} from time to time. */
     default boolean retries() {
         return false;
+    }
+
+    /** How long it is until this tracker retries a failed operation on this CID; empty if no retry is planned, as by default. */
+    default CompletionStage<Optional<Duration>> nextAttempt(Cid cid) {
+        return CompletableFuture.completedFuture(Optional.empty());
     }
 
     /** Pin operations that wait for a worker; by default none, of a tracker that lets nothing wait. */

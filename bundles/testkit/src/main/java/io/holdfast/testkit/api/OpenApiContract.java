@@ -31,8 +31,13 @@ public abstract class OpenApiContract {
     /** From now on the Api wants credentials. */
     protected abstract void lock();
 
+    /** Where the Api serves its document. */
+    protected String documentPath() {
+        return "/openapi.json";
+    }
+
     private OpenApiDocument document() throws IOException {
-        OpenApiDocument known = document != null ? document : new OpenApiDocument(RawHttp.ask(address(), "GET", "/openapi.json").body());
+        OpenApiDocument known = document != null ? document : new OpenApiDocument(RawHttp.ask(address(), "GET", documentPath()).body());
         document = known;
         return known;
     }

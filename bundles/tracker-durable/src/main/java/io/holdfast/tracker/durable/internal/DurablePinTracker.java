@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -153,6 +154,13 @@ public final class DurablePinTracker extends QueueTracker {
                 LOG.warn("the tracker's store did not close well: {}", e.getMessage());
             }
         }
+    }
+
+    @Override
+    public CompletionStage<Optional<Duration>> nextAttempt(Cid cid) {
+        return CompletableFuture.supplyAsync(() -> Optional.ofNullable(isOpen() ? statuses.getTrouble(cid) : null)
+                .filter(entry -> entry.status().isError() && entry.due() != 0)
+                .map(entry -> Duration.ofMillis(Math.max(0, entry.due() - scheduler.now()))), io);
     }
 
     @Override

@@ -1,0 +1,8 @@
+<configuration>
+  <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
+    <encoder><pattern>%d{HH:mm:ss.SSS} %-5level %logger{0} %msg%n</pattern></encoder>
+  </appender>
+  <!-- what Jetty says of clients that went away -->
+  <logger name="org.eclipse.jetty" level="error"/>
+  <root level="warn"><appender-ref ref="out"/></root>
+</configuration>

@@ -1,0 +1,40 @@
+// The events of all members as sentences.
+
+import { nameOf, peerOf } from '../core/cluster.js';
+import { shortenIds, statusWords } from '../core/format.js';
+import { html } from '../lib/lit-html/lit-html.js';
+import { time } from './basics.js';
+
+/** Every member reports a new leader or a lost peer. Equal sentences within this time are one event. */
+const SAME_EVENT_MS = 5000;
+const SHOWN = 10;
+
+/** Empty for what an operator need not read. @param {MemberEvent} event */
+function sentence(event) {
+  const member = nameOf(event.member);
+  const reason = event.error ? `: ${shortenIds(event.error)}` : '';
+  switch (event.kind) {
+    case 'pin_added': return 'Added to the pinset, or changed';
+    case 'pin_removed': return 'Removed from the pinset';
+    case 'status': return `${member}: ${statusWords(event.status)[0].toLowerCase()}${reason}`;
+    case 'pinset_replaced': return `${member} copied the pinset from another peer`;
+    case 'part': return event.before ? `${member} swapped its ${event.part} from ${event.before} to ${event.variant}` : '';
+    case 'ipfs_down': return `${member} lost its IPFS daemon${reason}`;
+    case 'ipfs_up': return `${member} reached its IPFS daemon again`;
+    case 'leader': return event.peer ? `${nameOf(event.peer)} became the leader` : '';
+    case 'peer_up': return peerOf(event.peer) ? `${nameOf(event.peer)} connected` : '';
+    case 'peer_down': return peerOf(event.peer) ? `${nameOf(event.peer)} disconnected` : '';
+    default: return '';
+  }
+}
+
+/** @param {MemberEvent[]} events the newest first */
+export function eventList(events) {
+  const lines = events
+    .map((event) => ({ text: sentence(event), at: event.at }))
+    .filter(({ text, at }, i, all) =>
+      text && !all.slice(0, i).some((newer) => newer.text === text && Date.parse(newer.at) - Date.parse(at) < SAME_EVENT_MS));
+  return lines.length
+    ? html`<ul class="lines">${lines.slice(0, SHOWN).map(({ text, at }) => html`<li><span>${text}</span>${time(at)}</li>`)}</ul>`
+    : html`<p class="muted">No recent events. A peer keeps its latest events until it restarts.</p>`;
+}

@@ -1,0 +1,37 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.holdfast</groupId>
+    <artifactId>itests</artifactId>
+    <version>0.1.0</version>
+  </parent>
+  <artifactId>itest-browser</artifactId>
+  <name>Holdfast: tests in a browser</name>
+  <description>The web console of packed nodes in Chromium.</description>
+
+  <dependencies>
+    <dependency><groupId>io.holdfast</groupId><artifactId>itest-harness</artifactId><scope>test</scope></dependency>
+    <!-- for the order of the build only: the tests read its tar.gz -->
+    <dependency>
+      <groupId>io.holdfast</groupId><artifactId>distribution</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>io.holdfast</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.holdfast</groupId><artifactId>model</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><version>1.64.0</version><scope>test</scope></dependency>
+    <dependency>
+      <!-- for axe.min.js in it -->
+      <groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><version>4.11.1</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin><artifactId>maven-failsafe-plugin</artifactId></plugin>
+    </plugins>
+  </build>
+</project>
