@@ -9,7 +9,7 @@
   <artifactId>distribution</artifactId>
   <packaging>pom</packaging>
   <name>Holdfast: distribution</name>
-  <description>The packed node: bin, conf, bundles, lib, deploy.</description>
+  <description>The packed node: bin, conf, bundles, lib, deploy, with docs, Javadoc, licence notices and SBOM.</description>
 
   <properties>
     <!-- -Presolve: write the list of bundles into node.bndrun instead of failing when it would change -->
@@ -19,6 +19,11 @@
   <dependencies>
     <dependency><groupId>io.holdfast</groupId><artifactId>features</artifactId><version>${project.version}</version><type>pom</type></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>launcher</artifactId></dependency>
+    <!-- for the Javadoc only -->
+    <dependency><groupId>io.holdfast</groupId><artifactId>testkit</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.annotation.versioning</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.annotation.bundle</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.0</version><scope>provided</scope></dependency>
   </dependencies>
 
   <build>
@@ -60,6 +65,49 @@
           <scopes><scope>compile</scope><scope>runtime</scope></scopes>
         </configuration>
         <executions><execution><id>export</id><phase>package</phase><goals><goal>export</goal></goals></execution></executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>lib</id><phase>package</phase><goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/export/lib</outputDirectory>
+              <includeArtifactIds>launcher,org.apache.felix.framework,org.osgi.service.log,slf4j-api,logback-classic,logback-core</includeArtifactIds>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- java.home is the JDK that runs Maven, so JAVA_HOME may be unset -->
+        <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
+        <configuration><classpathScope>compile</classpathScope></configuration>
+        <executions>
+          <execution>
+            <id>notices</id><phase>package</phase><goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <commandlineArgs>
+                -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -classpath %classpath
+                src/main/java/io/holdfast/distribution/BillOfMaterials.java ${project.version}
+              </commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- one run for the three modules; without the index, the pages need no jQuery -->
+            <id>javadoc</id><phase>package</phase><goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${java.home}/bin/javadoc</executable>
+              <commandlineArgs>
+                -locale en -J-Duser.language=en -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -classpath %classpath
+                -sourcepath ../bundles/model/src/main/java${path.separator}../bundles/spi/src/main/java${path.separator}../bundles/testkit/src/main/java
+                -subpackages io.holdfast.model:io.holdfast.spi:io.holdfast.testkit
+                -d target/export/javadoc -encoding UTF-8 -quiet -notimestamp -noindex -notree -nohelp -Xdoclint:none
+                -windowtitle "Holdfast ${project.version}" -doctitle "Holdfast ${project.version}"
+              </commandlineArgs>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-assembly-plugin</artifactId>

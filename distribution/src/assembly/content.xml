@@ -28,20 +28,30 @@
       <includes><include>*.jar</include></includes>
       <fileMode>0644</fileMode>
     </fileSet>
-  </fileSets>
-  <dependencySets>
-    <dependencySet>
+    <fileSet>
+      <directory>${project.build.directory}/export/lib</directory>
       <outputDirectory>lib</outputDirectory>
-      <useProjectArtifact>false</useProjectArtifact>
       <fileMode>0644</fileMode>
-      <includes>
-        <include>io.holdfast:launcher</include>
-        <include>org.apache.felix:org.apache.felix.framework</include>
-        <include>org.osgi:org.osgi.service.log</include>
-        <include>org.slf4j:slf4j-api</include>
-        <include>ch.qos.logback:logback-classic</include>
-        <include>ch.qos.logback:logback-core</include>
-      </includes>
-    </dependencySet>
-  </dependencySets>
+    </fileSet>
+    <fileSet>
+      <directory>${project.build.directory}/export/legal</directory>
+      <outputDirectory>.</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.build.directory}/export/javadoc</directory>
+      <outputDirectory>javadoc</outputDirectory>
+      <!-- newer JDKs add megabytes of web fonts -->
+      <excludes><exclude>resource-files/fonts/*.woff*</exclude></excludes>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../docs</directory>
+      <outputDirectory>docs</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+  </fileSets>
+  <files>
+    <file><source>${project.basedir}/../CHANGELOG.md</source><fileMode>0644</fileMode></file>
+  </files>
 </component>
