@@ -43,7 +43,7 @@ final class ApiSections {
                 Key.text("http_log_file", ""),
                 Key.of("headers", Kind.LISTS_MAP, Map.of(), Rule.ANY),
                 // IPFS Cluster's rule: with a section, what it does not say of CORS is empty, not the default
-                Key.texts("cors_allowed_origins", Rule.ANY),
+                Key.texts("cors_allowed_origins", Rule.ANY).whenAbsent(List.of()),
                 Key.texts("cors_allowed_methods", Rule.ANY, "GET").whenAbsent(List.of()),
                 Key.texts("cors_allowed_headers", Rule.ANY),
                 Key.texts("cors_exposed_headers", Rule.ANY, "Content-Type", "X-Stream-Output", "X-Chunked-Output", "X-Content-Length")

@@ -51,6 +51,8 @@ class InitTest {
             Key key = Schema.section(path).key(name).orElseThrow();
             if (name.equals("disable_repinning")) {
                 assertThat(value).isEqualTo(false);
+            } else if (name.equals("allowed_hosts")) {
+                assertThat(value).isEqualTo(List.of("localhost"));
             } else if (key.standard() != null && !path.equals(Schema.USE)) {
                 assertThat(value).as(path + "." + name).isEqualTo(key.standard());
             }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +48,10 @@ class RealFilesTest {
         for (String name : new String[] {"crdt-pebble", "crdt-badger", "crdt-badger3", "crdt-leveldb", "raft"}) {
             ConfigFiles.settings(folder(name), Map.of()).values().forEach((path, values) -> values.forEach((key, value) -> {
                 Key known = Schema.section(path).key(key).orElseThrow();
-                if (known.standard() != null) {
+                if (key.equals("cors_allowed_origins")) {
+                    assertThat(value).isEqualTo(List.of("*"));
+                    assertThat(known.standard()).as("no site unless the file names one").isEqualTo(List.of());
+                } else if (known.standard() != null) {
                     assertThat(value).as(path + "." + key).isEqualTo(known.standard());
                 }
                 assertThat(known.written() || known.kind() == Kind.OPEN).as(path + "." + key + " is written").isTrue();

@@ -116,6 +116,9 @@ class SchemaTest {
         if (key.rule() == Rule.PEERS || key.rule() == Rule.PEERS_OR_STAR) {
             return List.of(PEER);
         }
+        if (key.rule() == Rule.HOST_NAMES) {
+            return List.of("node.example.org", "*.example.com");
+        }
         return key.rule() != Rule.ANY && !key.name().equals("allocate_by") ? List.of("/ip4/10.0.0.1/tcp/1", "/ip6/::1/tcp/2") : List.of("x", "y");
     }
 

@@ -24,7 +24,7 @@ class AccessSettingsTest {
     void the_defaults() {
         AccessSettings s = with(Map.of());
         assertThat(s.credentials()).isNull();
-        assertThat(s.origins()).containsExactly("*");
+        assertThat(s.origins()).isEmpty();
         assertThat(s.methods()).containsExactly("GET");
         assertThat(s.headers()).isEmpty();
         assertThat(s.exposed()).containsExactly("Content-Type", "X-Stream-Output", "X-Chunked-Output", "X-Content-Length");
