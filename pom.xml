@@ -39,6 +39,7 @@
     <felix.scr.version>2.2.18</felix.scr.version>
     <felix.configadmin.version>1.9.26</felix.configadmin.version>
     <felix.fileinstall.version>3.7.4</felix.fileinstall.version>
+    <felix.metatype.version>1.2.4</felix.metatype.version>
     <felix.http.version>1.1.8</felix.http.version>
     <felix.servlet.version>6.1.0</felix.servlet.version>
     <gogo.runtime.version>1.1.6</gogo.runtime.version>
@@ -114,6 +115,11 @@
       <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.framework</artifactId><version>${felix.framework.version}</version></dependency>
       <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.scr</artifactId><version>${felix.scr.version}</version></dependency>
       <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.configadmin</artifactId><version>${felix.configadmin.version}</version></dependency>
+      <dependency>
+        <groupId>org.apache.felix</groupId><artifactId>org.apache.felix.metatype</artifactId><version>${felix.metatype.version}</version>
+        <!-- the bundle contains its XML parser -->
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.fileinstall</artifactId><version>${felix.fileinstall.version}</version></dependency>
       <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.http.servlet-api</artifactId><version>${felix.servlet.version}</version></dependency>
       <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.gogo.runtime</artifactId><version>${gogo.runtime.version}</version></dependency>

@@ -44,8 +44,10 @@ final class Checker {
         }
         oneOf("consensus");
         oneOf("datastore");
-        Set<String> said = new LinkedHashSet<>(raw.keySet());
         Map<String, Map<String, Object>> values = new LinkedHashMap<>();
+        // kept unchecked: only a plug-in's bundle knows its keys
+        Optional.ofNullable(raw.remove(Schema.PLUGINS)).ifPresent(plugins -> values.put(Schema.PLUGINS, plugins));
+        Set<String> said = new LinkedHashSet<>(raw.keySet());
         for (Section section : Schema.sections()) {
             Map<String, Object> checked = section(section, said, tree != null);
             if (!checked.isEmpty() || said.contains(section.path())) {
@@ -81,7 +83,7 @@ final class Checker {
 
     private void group(String top, Object value) {
         object(top, value).forEach((name, section) -> {
-            if (Schema.section(top + "." + name) != null) {
+            if (Schema.section(top + "." + name) != null || Schema.PLUGINS.equals(top + "." + name)) {
                 put(top + "." + name, section);
             } else {
                 unknown(top + "." + name, section);

@@ -68,14 +68,16 @@ public final class ConfigComponent {
     }
 
     private void run() {
-        try {
-            ConfigLoop loop = new ConfigLoop(folder(), System.getenv(), bootstrap(), this::check, new Publisher(admin)::publish);
+        try (PluginSettings plugins = new PluginSettings(context, admin, System.getenv())) {
+            ConfigLoop loop = new ConfigLoop(folder(), System.getenv(), bootstrap(), this::check, new Publisher(admin)::publish,
+                    plugins::update);
             LiveNode node = loop.start();
+            plugins.open();
             Fence.await(context, admin);
             restApiKey.follow(loop.restApiIdentity());
             if (register(node) && new NodeStart(context).await(this::pause)) {
                 node.hasStarted();
-                watch(loop);
+                watch(loop, plugins);
             }
         } catch (ConfigException e) {
             e.problems().forEach(LOG::error);
@@ -91,10 +93,11 @@ public final class ConfigComponent {
         }
     }
 
-    private void watch(ConfigLoop loop) throws InterruptedException {
+    private void watch(ConfigLoop loop, PluginSettings plugins) throws InterruptedException {
         while (pause(POLL_MILLIS)) {
             try {
                 loop.poll();
+                plugins.poll();
                 restApiKey.follow(loop.restApiIdentity());
             } catch (IOException e) {
                 LOG.warn("the configuration cannot be read again: {}", ConfigFiles.words(e));

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +31,7 @@ final class ConfigLoop {
     private final List<Multiaddr> bootstrap;
     private final ConfigurationCheck check;
     private final Sink sink;
+    private final Function<Map<String, Object>, List<String>> plugins;
     private Settings running;
     private LiveNode node;
     private String applied;
@@ -39,13 +41,16 @@ final class ConfigLoop {
     /**
      * @param bootstrap whom this node was told to join
      * @param check     what the components say of a change before any of them gets it
+     * @param plugins   takes the sections of the plug-ins, and returns the PIDs that changed
      */
-    ConfigLoop(Path folder, Map<String, String> env, List<Multiaddr> bootstrap, ConfigurationCheck check, Sink sink) {
+    ConfigLoop(Path folder, Map<String, String> env, List<Multiaddr> bootstrap, ConfigurationCheck check, Sink sink,
+            Function<Map<String, Object>, List<String>> plugins) {
         this.folder = folder;
         this.env = env;
         this.bootstrap = bootstrap;
         this.check = check;
         this.sink = sink;
+        this.plugins = plugins;
     }
 
     /**
@@ -62,6 +67,7 @@ final class ConfigLoop {
         Identity identity = Identity.load(folder, running, env);
         identityStamp = ConfigFiles.stamp(folder.resolve(Identity.FILE));
         sink.publish(Sections.properties(running));
+        plugins.apply(running.section(Schema.PLUGINS));
         node = new LiveNode(identity.signer(), running.text(Schema.CLUSTER, "secret"), peername(running), folder, bootstrap);
         report();
         LOG.info("peer {} ({}), data in {}", node.id(), node.peername(), folder);
@@ -111,7 +117,8 @@ final class ConfigLoop {
         }
         boolean sameSections = live.said().equals(running.said());
         running = live;
-        List<String> touched = sink.publish(properties);
+        List<String> touched = new ArrayList<>(sink.publish(properties));
+        touched.addAll(plugins.apply(live.section(Schema.PLUGINS)));
         node.rename(peername(live));
         if (!sameSections) {
             report();

@@ -49,6 +49,8 @@ public final class Explanation {
                 section.keys().forEach(key -> line(section, key, settings, file, variables));
             }
         }
+        settings.section(Schema.PLUGINS).keySet()
+                .forEach(name -> out.println(Schema.PLUGINS + "." + name + ": not checked until the plug-in starts"));
         out.println();
         out.println("peer " + identity.map(i -> i.id().toString()).orElse("that gets an identity at its start"));
         access(settings);

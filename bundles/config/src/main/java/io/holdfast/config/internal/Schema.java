@@ -12,6 +12,8 @@ final class Schema {
     /** Where a node that reads its configuration elsewhere names that place. */
     static final String SOURCE = "source";
     static final String USE = OWN + ".use";
+    /** Holds a section for each plug-in. Its keys are in the plug-in's bundle, not in this table. */
+    static final String PLUGINS = OWN + ".plugins";
     static final String CLUSTER = "cluster";
     static final String RAFT = "consensus.raft";
     static final String CRDT = "consensus.crdt";
@@ -41,7 +43,8 @@ final class Schema {
 
     /** The sub-keys of a top-level key that is no section itself; empty when there is no such key. */
     static List<String> below(String top) {
-        return SECTIONS.keySet().stream().filter(p -> p.startsWith(top + ".")).map(p -> p.substring(top.length() + 1)).toList();
+        return Stream.concat(SECTIONS.keySet().stream(), Stream.of(PLUGINS)).filter(p -> p.startsWith(top + "."))
+                .map(p -> p.substring(top.length() + 1)).toList();
     }
 
     /** The top-level keys. */

@@ -65,7 +65,7 @@ class ConfigLoopTest {
     }
 
     private void start(Map<String, String> env) throws IOException {
-        loop = new ConfigLoop(folder, env, List.of(), next -> check.check(next), this::publish);
+        loop = new ConfigLoop(folder, env, List.of(), next -> check.check(next), this::publish, plugins -> List.of());
         node = loop.start();
     }
 
