@@ -19,7 +19,7 @@
   <dependencies>
     <dependency><groupId>io.holdfast</groupId><artifactId>features</artifactId><version>${project.version}</version><type>pom</type></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>launcher</artifactId></dependency>
-    <!-- for the Javadoc only -->
+    <!-- for the Javadoc; testkit also for sdk/ -->
     <dependency><groupId>io.holdfast</groupId><artifactId>testkit</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.annotation.versioning</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.annotation.bundle</artifactId><scope>provided</scope></dependency>

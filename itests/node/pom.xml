@@ -25,7 +25,11 @@
 
   <build>
     <plugins>
-      <plugin><artifactId>maven-failsafe-plugin</artifactId></plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <!-- the Maven that builds the plug-in template -->
+        <configuration><systemPropertyVariables><maven.home>${maven.home}</maven.home></systemPropertyVariables></configuration>
+      </plugin>
     </plugins>
   </build>
 </project>

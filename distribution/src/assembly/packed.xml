@@ -2,5 +2,8 @@
   <id>packed</id>
   <formats><format>tar.gz</format></formats>
   <baseDirectory>holdfast-${project.version}</baseDirectory>
-  <componentDescriptors><componentDescriptor>src/assembly/content.xml</componentDescriptor></componentDescriptors>
+  <componentDescriptors>
+    <componentDescriptor>src/assembly/content.xml</componentDescriptor>
+    <componentDescriptor>src/assembly/sdk.xml</componentDescriptor>
+  </componentDescriptors>
 </assembly>

@@ -2,5 +2,8 @@
   <id>unpacked</id>
   <formats><format>dir</format></formats>
   <includeBaseDirectory>false</includeBaseDirectory>
-  <componentDescriptors><componentDescriptor>src/assembly/content.xml</componentDescriptor></componentDescriptors>
+  <componentDescriptors>
+    <componentDescriptor>src/assembly/content.xml</componentDescriptor>
+    <componentDescriptor>src/assembly/sdk.xml</componentDescriptor>
+  </componentDescriptors>
 </assembly>

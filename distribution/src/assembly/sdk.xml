@@ -1,0 +1,34 @@
+<component xmlns="http://maven.apache.org/ASSEMBLY-COMPONENT/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/ASSEMBLY-COMPONENT/2.2.0 http://maven.apache.org/xsd/component-2.2.0.xsd">
+  <!-- what a plug-in's author needs without a checkout: docs/plugins.md -->
+  <fileSets>
+    <fileSet>
+      <directory>src/plugin-template</directory>
+      <outputDirectory>plugin-template</outputDirectory>
+      <excludes><exclude>target/**</exclude></excludes>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>src/sdk</directory>
+      <outputDirectory>sdk</outputDirectory>
+      <filtered>true</filtered>
+      <fileMode>0644</fileMode>
+    </fileSet>
+  </fileSets>
+  <files>
+    <file><source>../config/pom.xml</source><outputDirectory>sdk</outputDirectory><destName>style.pom</destName><fileMode>0644</fileMode></file>
+    <file><source>../pom.xml</source><outputDirectory>sdk</outputDirectory><destName>holdfast.pom</destName><fileMode>0644</fileMode></file>
+    <file><source>../bundles/pom.xml</source><outputDirectory>sdk</outputDirectory><destName>bundles.pom</destName><fileMode>0644</fileMode></file>
+    <file><source>../bundles/model/pom.xml</source><outputDirectory>sdk</outputDirectory><destName>model.pom</destName><fileMode>0644</fileMode></file>
+    <file><source>../bundles/spi/pom.xml</source><outputDirectory>sdk</outputDirectory><destName>spi.pom</destName><fileMode>0644</fileMode></file>
+    <file><source>../bundles/testkit/pom.xml</source><outputDirectory>sdk</outputDirectory><destName>testkit.pom</destName><fileMode>0644</fileMode></file>
+  </files>
+  <dependencySets>
+    <dependencySet>
+      <outputDirectory>sdk</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <scope>provided</scope>
+      <fileMode>0644</fileMode>
+      <includes><include>io.holdfast:testkit</include></includes>
+    </dependencySet>
+  </dependencySets>
+</component>
