@@ -40,7 +40,7 @@ final class Obstacles {
         List<String> found = new ArrayList<>();
         try (Lease<Consensus> held = held(consensus)) {
             if (held == null) {
-                found.add("no consensus serves");
+                found.add("no consensus serves" + why("consensus"));
             } else if (!held.service().isReady()) {
                 found.add("the consensus is not ready: " + held.service().obstacle().map(why -> why + "; ").orElse("")
                         + held.service().leader().map(l -> l + " leads").orElse("nobody leads") + ", members " + held.service().peers());

@@ -28,6 +28,8 @@ final class Candidates<T> {
     private String chosen;
     private String configured = "";
     private String missed = "";
+    /** The connector that served last. If it leaves, no other takes over by ranking: another daemon holds other content. */
+    private String lastConnector = "";
 
     Candidates(PartKind kind, String name) {
         this.kind = kind;
@@ -76,7 +78,23 @@ final class Candidates<T> {
     }
 
     synchronized void configure(String variant) {
-        configured = variant == null ? "" : variant;
+        String next = variant == null ? "" : variant;
+        if (!next.equals(configured)) {
+            forgetAbsentConnector();
+        }
+        configured = next;
+    }
+
+    synchronized void markServing(ServiceReference<T> ref) {
+        if (kind == PartKind.IPFS) {
+            lastConnector = Variants.variant(ref);
+        }
+    }
+
+    private void forgetAbsentConnector() {
+        if (usable(lastConnector) == null) {
+            lastConnector = "";
+        }
     }
 
     /**
@@ -91,6 +109,9 @@ final class Candidates<T> {
             throw new ClusterException.Invalid("no such " + name + ": '" + variant + "', expected one of " + variants());
         }
         all.stream().filter(r -> Variants.variant(r).equals(variant)).forEach(broken::remove);
+        if (variant == null) {
+            forgetAbsentConnector();
+        }
         String before = chosen;
         chosen = variant;
         return before;
@@ -103,18 +124,28 @@ final class Candidates<T> {
 
     /** Which is to serve; null when none may. */
     synchronized ServiceReference<T> best() {
-        String wanted = chosen != null ? chosen : configured;
-        if (!wanted.isEmpty()) {
-            for (ServiceReference<T> r : all) {
-                if (Variants.variant(r).equals(wanted) && able(r)) {
-                    return r;
-                }
-            }
-            if (!replaceable(wanted)) {
-                return null;
+        String required = required();
+        return required.isEmpty() ? ranked() : usable(required);
+    }
+
+    /** The only variant that may serve; empty if the ranking decides. */
+    private String required() {
+        for (String wanted : List.of(chosen == null ? "" : chosen, configured)) {
+            if (!wanted.isEmpty() && (usable(wanted) != null || !replaceable(wanted))) {
+                return wanted;
             }
         }
-        return ranked();
+        return usable(lastConnector) == null ? lastConnector : "";
+    }
+
+    private ServiceReference<T> usable(String variant) {
+        return all.stream().filter(r -> Variants.variant(r).equals(variant) && able(r)).findFirst().orElse(null);
+    }
+
+    /** The variant that must serve but is not registered; empty if there is none. */
+    synchronized String awaited() {
+        String required = required();
+        return has(required) ? "" : required;
     }
 
     private boolean replaceable(String wanted) {
@@ -131,11 +162,11 @@ final class Candidates<T> {
         return !broken.contains(ref) && !Variants.leaving(ref);
     }
 
-    private boolean has(String variant) {
+    boolean has(String variant) {
         return all.stream().anyMatch(r -> Variants.variant(r).equals(variant));
     }
 
-    private List<String> variants() {
+    List<String> variants() {
         return all.stream().map(Variants::variant).distinct().sorted().toList();
     }
 

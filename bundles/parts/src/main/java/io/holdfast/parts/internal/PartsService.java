@@ -36,6 +36,8 @@ public final class PartsService implements Parts {
     private static final Duration DRAIN = Duration.ofSeconds(5);
     /** Framework property: nothing is chosen before this start level is reached, so that a start is not a chain of swaps. */
     private static final String LEVEL = "holdfast.parts.level";
+    /** Framework property: the start level at which the jars of the deploy folders are installed. */
+    private static final String STARTED_LEVEL = "holdfast.started.level";
 
     private final BundleContext context;
     private final Map<String, Slot<?>> slots = new ConcurrentHashMap<>();
@@ -43,6 +45,7 @@ public final class PartsService implements Parts {
     private final FrameworkListener levels = this::settle;
     private volatile Map<String, Object> configuration;
     private volatile boolean settled;
+    private volatile boolean started;
 
     @Activate
     public PartsService(BundleContext context, Map<String, Object> configuration) {
@@ -68,16 +71,23 @@ public final class PartsService implements Parts {
     }
 
     private Timing timing() {
-        return new Timing(WAIT, DRAIN, () -> settled);
+        return new Timing(WAIT, DRAIN, () -> settled, () -> started);
     }
 
     private void settle(FrameworkEvent event) {
-        String wanted = context.getProperty(LEVEL);
-        if (!settled && (wanted == null
-                || context.getBundle(0).adapt(FrameworkStartLevel.class).getStartLevel() >= Integer.parseInt(wanted))) {
+        if (!settled && reached(LEVEL)) {
             settled = true;
             configure();
         }
+        if (!started && (event == null || event.getType() == FrameworkEvent.STARTLEVEL_CHANGED) && reached(STARTED_LEVEL)) {
+            started = true;
+            configure();
+        }
+    }
+
+    private boolean reached(String property) {
+        String level = context.getProperty(property);
+        return level == null || context.getBundle(0).adapt(FrameworkStartLevel.class).getStartLevel() >= Integer.parseInt(level);
     }
 
     @Modified

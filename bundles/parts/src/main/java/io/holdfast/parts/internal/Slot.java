@@ -44,6 +44,8 @@ class Slot<T> implements Part<T> {
     final Candidates<T> candidates;
     private volatile Holder<T> current;
     private volatile boolean closed;
+    // guarded by switching
+    private String reported = "";
 
     Slot(PartKind kind, Class<T> type, String name, BundleContext context, Timing timing) {
         this.kind = kind;
@@ -125,7 +127,33 @@ class Slot<T> implements Part<T> {
 
     /** Why nothing serves, for the message; empty when there is nothing to add. */
     String reason() {
-        return "";
+        String awaited = candidates.awaited();
+        return awaited.isEmpty() ? "" : ": '" + awaited + "' is not there. Put its jar into deploy/ or start its bundle" + alternative();
+    }
+
+    /** What an operator can type instead of waiting, as the end of {@link #reason}; empty if no other variant is safe. */
+    String alternative() {
+        List<String> commands = candidates.variants().stream().map(this::useCommand).toList();
+        return kind != PartKind.IPFS || commands.isEmpty() ? ""
+                : ". To switch to another daemon, which holds other content, type: " + String.join(" or ", commands);
+    }
+
+    String useCommand(String variant) {
+        return "holdfast exec 'use " + name + " " + variant + "'";
+    }
+
+    /** Warns once of a missing variant. A starting node keeps quiet, because it installs the jars of deploy/ last. */
+    private void reportMissing() {
+        if (!timing.started()) {
+            return;
+        }
+        String why = current == null && !candidates.awaited().isEmpty() ? reason() : "";
+        if (why.isEmpty()) {
+            candidates.tellOfMissing();
+        } else if (!why.equals(reported)) {
+            LOG.warn("{}{}", name, why);
+        }
+        reported = why;
     }
 
     private void letIn() {
@@ -190,7 +218,7 @@ class Slot<T> implements Part<T> {
 
     void leave(Holder<T> old, ServiceReference<T> next) {
         if (next == null || shuttingDown() || !open(next, old)) {
-            if (!shuttingDown()) {
+            if (!shuttingDown() && candidates.awaited().isEmpty()) {
                 LOG.info("{}: {} is leaving; calls wait for the next", name, Variants.describe(old.ref));
             }
             stopServing(old);
@@ -245,10 +273,10 @@ class Slot<T> implements Part<T> {
         }
         switching.lock();
         try {
-            candidates.tellOfMissing();
             while (!settle(candidates.best())) {
                 continue;
             }
+            reportMissing();
             if (current == null) {
                 tryAgainLater();
             }
@@ -336,9 +364,14 @@ class Slot<T> implements Part<T> {
     }
 
     void serve(Holder<T> next, Holder<T> old) {
+        candidates.markServing(next.ref);
         current = next;
         letIn();
-        LOG.info("{}: {} serves{}", name, Variants.describe(next.ref), old == null ? "" : " instead of " + Variants.describe(old.ref));
+        if (old != null && !stays(old.ref)) {
+            LOG.warn("{}: {} serves instead of {}, which was removed or stopped", name, Variants.describe(next.ref), Variants.describe(old.ref));
+        } else {
+            LOG.info("{}: {} serves{}", name, Variants.describe(next.ref), old == null ? "" : " instead of " + Variants.describe(old.ref));
+        }
         listeners.forEach(l -> timing.switcher().execute(() -> tell(l, next)));
     }
 

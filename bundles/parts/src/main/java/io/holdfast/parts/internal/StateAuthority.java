@@ -21,7 +21,7 @@ final class StateAuthority {
 
     private final Path file;
     private String storeId = "";
-    private String variant = "";
+    private volatile String variant = "";
 
     /**
      * Reads the file.

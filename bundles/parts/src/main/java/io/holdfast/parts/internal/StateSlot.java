@@ -25,6 +25,7 @@ final class StateSlot extends Slot<State> {
     private volatile String reason = "";
     // why the State that serves takes no changes, and cannot be opened again yet
     private volatile String full = "";
+    private String warned = "";
     private Duration pause = REOPEN;
     private long triedAt = System.nanoTime() - WELL.toNanos();
 
@@ -92,7 +93,14 @@ final class StateSlot extends Slot<State> {
     @Override
     String reason() {
         return candidates.all().stream().filter(r -> !Variants.failure(r).isEmpty()).findFirst()
-                .map(r -> ": '" + Variants.variant(r) + "' does not open: " + Variants.failure(r)).orElse(reason);
+                .map(r -> ": '" + Variants.variant(r) + "' does not open: " + Variants.failure(r))
+                .orElseGet(() -> candidates.awaited().isEmpty() ? reason : super.reason());
+    }
+
+    @Override
+    String alternative() {
+        String holder = authority.variant();
+        return candidates.has(holder) ? ". To go on with the store that holds the pinset, type: " + useCommand(holder) : "";
     }
 
     @Override
@@ -157,7 +165,8 @@ final class StateSlot extends Slot<State> {
             }
         }
         waitBecause(": the store '" + authority.variant() + "' holds the pinset and is not there; '" + Variants.variant(best)
-                + "' is empty or stale and may not serve");
+                + "' is empty or stale and may not serve"
+                + (candidates.has(authority.variant()) ? "" : ". Put the missing jar into deploy/ or start its bundle"));
         return true;
     }
 
@@ -203,7 +212,8 @@ final class StateSlot extends Slot<State> {
     }
 
     private void waitBecause(String why) {
-        if (!why.equals(reason)) {
+        if (timing.started() && !why.equals(warned)) {
+            warned = why;
             LOG.warn("state{}", why);
         }
         reason = why;
@@ -225,6 +235,7 @@ final class StateSlot extends Slot<State> {
 
     private void start(ServiceReference<State> ref, State raw) {
         reason = "";
+        warned = "";
         serve(new Holder<>(ref, raw, wrap(raw)), null);
     }
 

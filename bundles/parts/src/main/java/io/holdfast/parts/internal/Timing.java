@@ -14,6 +14,7 @@ final class Timing implements AutoCloseable {
     private final Duration wait;
     private final Duration drain;
     private final BooleanSupplier settled;
+    private final BooleanSupplier started;
     private final ScheduledThreadPoolExecutor timer;
     private final ThreadPoolExecutor switcher;
     private final ThreadPoolExecutor callers;
@@ -24,11 +25,13 @@ final class Timing implements AutoCloseable {
      * @param wait  how long a call waits for a service
      * @param drain how long a service is waited for to be left
      * @param settled whether all bundles of a starting node have had their turn: before, nothing is chosen
+     * @param started whether the start is over, including the jars of the deploy folders
      */
-    Timing(Duration wait, Duration drain, BooleanSupplier settled) {
+    Timing(Duration wait, Duration drain, BooleanSupplier settled, BooleanSupplier started) {
         this.wait = wait;
         this.drain = drain;
         this.settled = settled;
+        this.started = started;
         this.timer = new ScheduledThreadPoolExecutor(1, r -> thread(r, "holdfast-parts-timer"));
         this.timer.setRemoveOnCancelPolicy(true);
         this.switcher = pool(1, "holdfast-parts-switch");
@@ -55,6 +58,10 @@ final class Timing implements AutoCloseable {
 
     Duration drain() {
         return drain;
+    }
+
+    boolean started() {
+        return started.getAsBoolean();
     }
 
     boolean settled() {

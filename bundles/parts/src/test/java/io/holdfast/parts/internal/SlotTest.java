@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.model.ClusterException;
 import io.holdfast.spi.api.Api;
 import io.holdfast.spi.consensus.Consensus;
+import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.part.Lease;
 import io.holdfast.spi.part.Part;
 import io.holdfast.spi.part.PartView;
@@ -336,5 +337,32 @@ class SlotTest {
             throw new NoClassDefFoundError("of a bundle that has gone");
         }).toCompletableFuture().join()).isInstanceOf(CompletionException.class).hasMessageContaining("has gone");
         assertThat(view().inFlight()).isZero();
+    }
+
+    @Test
+    void theConfiguredVariantFollowsAChosenOneThatLeaves() throws Exception {
+        register("ranked", 10);
+        register("configured", 5);
+        ServiceRegistration<?> chosen = register("chosen", 1);
+        osgi.parts.configure(Map.of("api", "configured"));
+        osgi.parts.use("api", "chosen").toCompletableFuture().join();
+        chosen.unregister();
+        assertThat(view().serving()).isEqualTo("configured");
+    }
+
+    @Test
+    void aConnectorIsWaitedForUntilItReturnsOrTheOperatorDecides() throws Exception {
+        IpfsConnector connector = (IpfsConnector) Proxy.newProxyInstance(IpfsConnector.class.getClassLoader(),
+                new Class<?>[] {IpfsConnector.class}, (p, m, a) -> null);
+        osgi.register(IpfsConnector.class, "usual", 10, connector);
+        for (int i = 0; i < 2; i++) {
+            ServiceRegistration<?> better = osgi.register(IpfsConnector.class, "better", 20, connector);
+            serving("ipfs", "better");
+            better.unregister();
+            osgi.parts.settled().toCompletableFuture().join();
+            assertThat(view("ipfs").state()).startsWith("waiting: 'better' is not there").endsWith("holdfast exec 'use ipfs usual'");
+        }
+        osgi.parts.use("ipfs", null).toCompletableFuture().join();
+        assertThat(view("ipfs").serving()).isEqualTo("usual");
     }
 }
