@@ -191,7 +191,7 @@ final class Node {
         p.put("felix.fileinstall.dir", Stream.of(home.deploy(), data.deploy()).map(Path::toString).filter(Node::canBeWatched)
                 .collect(Collectors.joining(",")));
         p.put("felix.fileinstall.tmpdir", data.cache().resolve("deploy").toString());
-        p.put("felix.fileinstall.filter", ".*\\.jar");
+        p.put("felix.fileinstall.filter", ".*\\.(jar|cfg|config)");
         p.put("felix.fileinstall.poll", "200");
         p.put("felix.fileinstall.noInitialDelay", "true");
         p.put("felix.fileinstall.enableConfigSave", "false");

@@ -8,9 +8,14 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.felix.fileinstall.ArtifactInstaller;
@@ -22,6 +27,7 @@ import org.osgi.framework.startlevel.BundleStartLevel;
 import org.osgi.framework.wiring.FrameworkWiring;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,14 +42,25 @@ public final class DeployedBundles implements ArtifactInstaller {
 
     private static final long REFRESH_SECONDS = 5;
     private static final long SETTLE_SECONDS = 10;
+    private static final long FIRST_RETRY_SECONDS = 1;
+    private static final long LONGEST_RETRY_SECONDS = 300;
 
     private final BundleContext context;
     private final Parts parts;
+    // its thread starts with the first retry
+    private final ScheduledExecutorService retries = Executors.newSingleThreadScheduledExecutor(r -> new Thread(r, "holdfast-deploy-retry"));
+    /** Deleted jars whose bundles still hold the pinset, each with its next retry. */
+    private final Map<File, Future<?>> postponed = new HashMap<>();
 
     @Activate
     public DeployedBundles(BundleContext context, @Reference Parts parts) {
         this.context = context;
         this.parts = parts;
+    }
+
+    @Deactivate
+    void stop() {
+        retries.shutdownNow();
     }
 
     @Override
@@ -53,6 +70,16 @@ public final class DeployedBundles implements ArtifactInstaller {
 
     @Override
     public synchronized void install(File file) {
+        Future<?> removal = postponed.remove(file);
+        if (removal != null) {
+            removal.cancel(false);
+            if (context.getBundle(location(file)) != null && isUnchanged(file)) {
+                LOG.info("{} is back: its bundle stays", file.getName());
+            } else {
+                update(file);
+            }
+            return;
+        }
         String flaw = Jar.flaw(file);
         if (!flaw.isEmpty()) {
             LOG.warn("{} is not installed: {}", file, flaw);
@@ -96,13 +123,47 @@ public final class DeployedBundles implements ArtifactInstaller {
     }
 
     @Override
-    public synchronized void uninstall(File file) throws IOException {
+    public synchronized void uninstall(File file) {
+        uninstall(file, FIRST_RETRY_SECONDS);
+    }
+
+    private void uninstall(File file, long retrySeconds) {
         Bundle bundle = context.getBundle(location(file));
         if (bundle != null) {
-            remove(bundle);
+            PinsetHandover handover = PinsetHandover.from(bundle, context, parts);
+            if (!handover.moveThen(() -> remove(bundle))) {
+                postpone(file, retrySeconds);
+                return;
+            }
             LOG.info("{}: {} {} removed", file.getName(), bundle.getSymbolicName(), bundle.getVersion());
         }
-        Files.deleteIfExists(kept(file));
+        try {
+            Files.deleteIfExists(kept(file));
+        } catch (IOException e) {
+            LOG.debug("the copy of {} stays in the cache until the next start", file, e);
+        }
+    }
+
+    private void postpone(File file, long seconds) {
+        LOG.warn("{} was deleted, but its bundle stays: it holds the pinset, and no other state took a copy. The next try is in {} s. "
+                + "Put the jar back before you restart the node", file.getName(), seconds);
+        if (!retries.isShutdown()) {
+            postponed.put(file, retries.schedule(() -> retry(file, Math.min(2 * seconds, LONGEST_RETRY_SECONDS)), seconds, TimeUnit.SECONDS));
+        }
+    }
+
+    private synchronized void retry(File file, long nextSeconds) {
+        if (postponed.remove(file) != null) {
+            uninstall(file, nextSeconds);
+        }
+    }
+
+    private boolean isUnchanged(File file) {
+        try {
+            return Files.mismatch(file.toPath(), kept(file)) < 0;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private void goBack(Bundle bundle, File file) {
