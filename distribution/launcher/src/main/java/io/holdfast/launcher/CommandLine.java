@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What was asked for. The options may stand before or after the command; behind {@code exec} every word is the console's.
+ * What was asked for. The options may stand before or after the command; those of {@code exec} end where the console's command begins.
  *
  * @param command  {@code daemon}, {@code init}, ...; {@code help} when there is none
  * @param data     the data folder, absolute
@@ -35,7 +35,7 @@ record CommandLine(String command, Path data, String logLevel, boolean console, 
         for (int i = 0; i < args.length; i++) {
             String arg = args[i];
             String option = option(arg);
-            if (ownWord(command, arg)) {
+            if (ownWord(command, arg, rest.isEmpty())) {
                 rest.add(arg);
             } else if (VALUED.contains(option)) {
                 switch (option) {
@@ -57,9 +57,9 @@ record CommandLine(String command, Path data, String logLevel, boolean console, 
         return new CommandLine(command == null ? "help" : command, folder(path, env), level, console, bootstrap, List.copyOf(rest));
     }
 
-    /** Whether a word belongs to the command: behind {@code exec} all do, and some judge their options themselves. */
-    private static boolean ownWord(String command, String arg) {
-        return "exec".equals(command) || "demo".equals(command) && !arg.startsWith("-")
+    /** Whether a word belongs to the command: for {@code exec} all do but leading options, and some judge their options themselves. */
+    private static boolean ownWord(String command, String arg, boolean first) {
+        return "exec".equals(command) && !(first && arg.startsWith("-")) || "demo".equals(command) && !arg.startsWith("-")
                 || command != null && JUDGING.contains(command) && !VALUED.contains(option(arg)) && !arg.equals("--debug") && !arg.equals("-d");
     }
 

@@ -93,4 +93,12 @@ class CommandLineTest {
             assertThat(Logging.isLevel(bad)).as(bad).isFalse();
         }
     }
+
+    @Test
+    void execTakesOptionsBeforeItsCommand() throws UsageException {
+        CommandLine expected = new CommandLine("exec", Path.of("/d"), "", false, "", List.of("lb", "-l"));
+        assertThat(parse(Map.of("HOLDFAST_PATH", "/h"), "exec", "--path", "/d", "lb", "-l")).isEqualTo(expected);
+        assertThat(parse(Map.of(), "exec", "-c=/d", "lb", "-l")).isEqualTo(expected);
+        assertThatThrownBy(() -> parse(Map.of(), "exec", "--pth", "/d", "lb")).hasMessage("unknown option: --pth");
+    }
 }
