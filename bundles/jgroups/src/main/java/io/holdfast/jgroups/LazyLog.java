@@ -10,6 +10,9 @@ import org.jgroups.logging.Slf4jLogImpl;
  * every commit: an eighth of a follower's work.
  */
 public final class LazyLog extends Slf4jLogImpl {
+    /** "Unable to find an address other than loopback": harmless, because raft runs over libp2p and JGroups binds no socket. */
+    private static final String ONLY_LOOPBACK = "JGRP000026";
+
     private LazyLog(Class<?> of) {
         super(of);
     }
@@ -44,6 +47,15 @@ public final class LazyLog extends Slf4jLogImpl {
     public void debug(String format, Object... args) {
         if (isDebugEnabled()) {
             super.debug(format, args);
+        }
+    }
+
+    @Override
+    public void warn(String format, Object... args) {
+        if (format != null && format.startsWith(ONLY_LOOPBACK)) {
+            debug(format, args);
+        } else {
+            super.warn(format, args);
         }
     }
 }

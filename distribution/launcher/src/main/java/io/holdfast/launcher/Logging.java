@@ -2,16 +2,21 @@ package io.holdfast.launcher;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
+import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.IThrowableProxy;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.joran.spi.JoranException;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +29,9 @@ public final class Logging extends ContextAwareBase implements Configurator {
     static final String LEVEL = "IPFS_CLUSTER_LOG_LEVEL";
     /** System property: the data folder. */
     static final String DATA = "holdfast.data";
-    private static final String PATTERN = "%d{\"yyyy-MM-dd'T'HH:mm:ss.SSS'Z'\",UTC} %-5level %logger{0}: %msg%n";
+    private static final String PATTERN = "%d{\"yyyy-MM-dd'T'HH:mm:ss.SSS'Z'\",UTC} %-5level %logger{0}: %msg%nopex";
+    /** The libraries of the distribution log warnings only. Every other logger belongs to Holdfast or to a plug-in. */
+    private static final List<String> LIBRARIES = List.of("felix", "org.apache.felix", "org.osgi", "org.eclipse.jetty", "io.netty", "org.jgroups");
     private static final Map<String, Level> LEVELS = Map.of("debug", Level.DEBUG, "info", Level.INFO, "warn", Level.WARN,
             "warning", Level.WARN, "error", Level.ERROR, "fatal", Level.ERROR, "critical", Level.ERROR);
 
@@ -56,9 +63,9 @@ public final class Logging extends ContextAwareBase implements Configurator {
     }
 
     private static void console(LoggerContext context) {
-        PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+        LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
         encoder.setContext(context);
-        encoder.setPattern(PATTERN);
+        encoder.setLayout(layout(context));
         encoder.start();
         ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
         appender.setContext(context);
@@ -67,18 +74,53 @@ public final class Logging extends ContextAwareBase implements Configurator {
         appender.start();
         ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.addAppender(appender);
-        root.setLevel(Level.WARN);
         levels(context, System.getProperty(LEVEL, ""));
     }
 
-    private static void levels(LoggerContext context, String text) {
-        ch.qos.logback.classic.Logger ours = context.getLogger("io.holdfast");
-        ours.setLevel(Level.INFO);
+    /** One line for each event. A stack trace follows only if the event's logger is at DEBUG. */
+    static PatternLayout layout(LoggerContext loggers) {
+        PatternLayout layout = new PatternLayout() {
+            @Override
+            public String doLayout(ILoggingEvent event) {
+                IThrowableProxy thrown = event.getThrowableProxy();
+                String line = withCauses(super.doLayout(event), thrown).lines().map(String::strip).collect(Collectors.joining(" ", "", "\n"));
+                boolean trace = thrown != null && loggers.getLogger(event.getLoggerName()).isDebugEnabled();
+                return trace ? line + ThrowableProxyUtil.asString(thrown) : line;
+            }
+        };
+        layout.setContext(loggers);
+        layout.setPattern(PATTERN);
+        layout.start();
+        return layout;
+    }
+
+    /** Appends the causes that the text does not name yet, and the place where the root cause was thrown. */
+    private static String withCauses(String text, IThrowableProxy thrown) {
+        StringBuilder line = new StringBuilder(text);
+        for (IThrowableProxy t = thrown; t != null; t = t.getCause()) {
+            if (t.getMessage() == null || line.indexOf(t.getMessage()) < 0) {
+                line.append(": ").append(t.getClassName()).append(t.getMessage() == null ? "" : ": " + t.getMessage());
+            }
+            if (t.getCause() == null && t.getStackTraceElementProxyArray().length > 0) {
+                line.append('\t').append(t.getStackTraceElementProxyArray()[0]);
+            }
+        }
+        return line.toString();
+    }
+
+    /** A component is a package below {@code io.holdfast}, or the full name of a package. */
+    static void levels(LoggerContext context, String text) {
+        ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
+        root.setLevel(Level.INFO);
+        LIBRARIES.forEach(name -> context.getLogger(name).setLevel(Level.WARN));
         for (String part : text.split(",")) {
             String[] words = part.strip().split(":", 2);
             Level level = LEVELS.get(words[words.length - 1].toLowerCase(java.util.Locale.ROOT));
-            if (level != null) {
-                (words.length == 1 || words[0].equals("*") ? ours : context.getLogger("io.holdfast." + words[0])).setLevel(level);
+            if (level != null && (words.length == 1 || words[0].equals("*"))) {
+                root.setLevel(level);
+            } else if (level != null) {
+                context.getLogger("io.holdfast." + words[0]).setLevel(level);
+                context.getLogger(words[0]).setLevel(level);
             }
         }
     }

@@ -56,7 +56,7 @@ class ClusterSwapIT {
     void stop() {
         Stream.of(a, b, c).forEach(Member::close);
         kubo.close();
-        Stream.of(a, b, c).filter(m -> m.node() != null).forEach(m -> assertThat(m.node().log()).as("traces in the log").noneMatch(l -> l.startsWith("\tat ")));
+        Stream.of(a, b, c).filter(m -> m.node() != null).forEach(m -> assertThat(m.node().log()).as("traces in the log").noneMatch(l -> l.contains("\tat ")));
     }
 
     @Test

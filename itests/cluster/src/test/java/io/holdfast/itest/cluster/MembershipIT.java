@@ -50,6 +50,8 @@ class MembershipIT {
         a.pin(FIRST);
         c.start("--bootstrap", a.address());
         all(a, b, c);
+        Stream.of(a, b, c).forEach(m -> assertThat(m.node().log()).as("needless warnings in a start")
+                .noneMatch(l -> l.contains("from non-member") || l.contains("JGRP000026") || l.contains("expired pins")));
     }
 
     private static void all(Member... members) {
@@ -62,7 +64,7 @@ class MembershipIT {
     @AfterAll
     void stop() {
         Stream.of(a, b, c).forEach(Member::close);
-        Stream.of(a, b, c).filter(m -> m.node() != null).forEach(m -> assertThat(m.node().log()).as("traces in the log").noneMatch(l -> l.startsWith("\tat ")));
+        Stream.of(a, b, c).filter(m -> m.node() != null).forEach(m -> assertThat(m.node().log()).as("traces in the log").noneMatch(l -> l.contains("\tat ")));
     }
 
     private Member leader() {

@@ -68,7 +68,7 @@ class PlacementIT {
     @AfterEach
     void stop() {
         all.forEach(Member::close);
-        all.forEach(m -> assertThat(m.node().log()).as("traces in the log").noneMatch(l -> l.startsWith("\tat ")));
+        all.forEach(m -> assertThat(m.node().log()).as("traces in the log").noneMatch(l -> l.contains("\tat ")));
     }
 
     private static String text(int number) {

@@ -59,6 +59,6 @@ class RaftUpdateIT {
         }
         eventually("its class loaders are collected", BOUND, () -> b.node().loaders("io.holdfast.consensus.raft."),
                 l -> l.size() <= 1 + RunningNode.KEPT_LOADERS);
-        assertThat(b.node().log()).as("traces in the log").noneMatch(l -> l.startsWith("\tat "));
+        assertThat(b.node().log()).as("traces in the log").noneMatch(l -> l.contains("\tat "));
     }
 }

@@ -53,7 +53,7 @@ class ShardedContentIT {
     @AfterEach
     void stop() {
         all.forEach(Member::close);
-        all.forEach(m -> assertThat(m.node().log()).as("traces in the log").noneMatch(l -> l.startsWith("\tat ")));
+        all.forEach(m -> assertThat(m.node().log()).as("traces in the log").noneMatch(l -> l.contains("\tat ")));
     }
 
     private String add(RunningNode to) throws Exception {

@@ -53,7 +53,7 @@ class RealPeersIT {
     void stop() throws Exception {
         assertThat(node.stop()).isZero();
         kubo.close();
-        assertThat(node.log()).noneMatch(l -> l.startsWith("\tat "));
+        assertThat(node.log()).noneMatch(l -> l.contains("\tat "));
     }
 
     private String ctl(String... args) throws Exception {

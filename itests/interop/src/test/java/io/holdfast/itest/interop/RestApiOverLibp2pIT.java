@@ -60,7 +60,7 @@ class RestApiOverLibp2pIT {
     @AfterAll
     void stop() {
         assertThat(node.stop()).isZero();
-        assertThat(node.log()).noneMatch(l -> l.startsWith("\tat "));
+        assertThat(node.log()).noneMatch(l -> l.contains("\tat "));
     }
 
     private void configure(String more) throws Exception {

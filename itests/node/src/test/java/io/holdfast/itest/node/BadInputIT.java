@@ -53,7 +53,7 @@ class BadInputIT {
     void stop() {
         assertThat(node.residentKiB() - resident).as("growth of resident memory, KiB").isLessThan(GROWTH);
         assertThat(node.stop()).isZero();
-        assertThat(node.log()).as("a client's error is no trace in the log").noneMatch(l -> l.startsWith("\tat "));
+        assertThat(node.log()).as("a client's error is no trace in the log").noneMatch(l -> l.contains("\tat "));
     }
 
     @AfterEach

@@ -43,7 +43,7 @@ class BrokenPartIT {
             }
             assertThat(load.failures).as("failed requests of %d", load.requests.get()).isEmpty();
             assertThat(node.stop()).isZero();
-            assertThat(node.log()).as("traces in the log").noneMatch(l -> l.startsWith("\tat "));
+            assertThat(node.log()).as("traces in the log").noneMatch(l -> l.contains("\tat "));
         }
     }
 

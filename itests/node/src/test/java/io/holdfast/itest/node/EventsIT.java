@@ -159,7 +159,7 @@ class EventsIT {
             assertThat(client.data.get(0)).contains("\"kind\":\"gap\"");
             assertThat(node.stop()).isZero();
             assertThat(node.log()).as("the streams do not hold up the stop").noneMatch(l -> l.contains("requests that were still running"));
-            assertThat(node.log()).as("traces in the log").noneMatch(l -> l.startsWith("\tat "));
+            assertThat(node.log()).as("traces in the log").noneMatch(l -> l.contains("\tat "));
         }
     }
 }

@@ -68,7 +68,7 @@ class MetricsIT {
             eventually("no endpoint at all", BOUND, () -> scrape(second).isEmpty());
             assertThat(node.get("/id").statusCode()).isEqualTo(200);
             assertThat(node.stop()).isZero();
-            assertThat(node.log()).as("traces in the log").noneMatch(l -> l.startsWith("\tat "));
+            assertThat(node.log()).as("traces in the log").noneMatch(l -> l.contains("\tat "));
         }
     }
 }

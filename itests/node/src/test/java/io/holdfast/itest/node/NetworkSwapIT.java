@@ -54,8 +54,8 @@ class NetworkSwapIT {
         others.close();
         assertThat(other.stop()).isZero();
         assertThat(node.stop()).isZero();
-        assertThat(node.log()).as("traces in the log").noneMatch(l -> l.startsWith("\tat "));
-        assertThat(other.log()).as("traces in the log").noneMatch(l -> l.startsWith("\tat "));
+        assertThat(node.log()).as("traces in the log").noneMatch(l -> l.contains("\tat "));
+        assertThat(other.log()).as("traces in the log").noneMatch(l -> l.contains("\tat "));
     }
 
     /** Where the node listens, with its peer ID, as {@code swarm} says. */

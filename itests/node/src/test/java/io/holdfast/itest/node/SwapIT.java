@@ -95,7 +95,7 @@ class SwapIT {
         shell.close();
         assertThat(node.stop()).isZero();
         kubo.close();
-        assertThat(node.log()).as("traces in the log").noneMatch(l -> l.startsWith("\tat "));
+        assertThat(node.log()).as("traces in the log").noneMatch(l -> l.contains("\tat "));
     }
 
     @ParameterizedTest

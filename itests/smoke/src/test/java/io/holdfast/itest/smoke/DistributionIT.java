@@ -36,7 +36,7 @@ class DistributionIT {
     @AfterAll
     void stop() {
         assertThat(node.stop()).isZero();
-        assertThat(node.log()).noneMatch(line -> line.startsWith("\tat ") || line.contains(" ERROR "));
+        assertThat(node.log()).noneMatch(line -> line.contains("\tat ") || line.contains(" ERROR "));
     }
 
     @Test

@@ -152,6 +152,10 @@ public final class Expiration {
                     }
                 });
             }
+        } catch (ClusterException.NotReady e) {
+            // normal in a slow start; the readiness check reports a part that stays away
+            LOG.debug("the look for expired pins is postponed: {}", e.getMessage());
+            end(soon(), unpinned);
         } catch (RuntimeException e) {
             LOG.warn("could not look for expired pins: {}", ClusterException.of(e).getMessage());
             end(soon(), unpinned);

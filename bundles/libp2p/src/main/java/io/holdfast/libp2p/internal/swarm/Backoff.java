@@ -23,7 +23,7 @@ final class Backoff {
         }
     };
 
-    private record Failures(int count, Instant until) {
+    private record Failures(int count, Instant until, String cause) {
     }
 
     Backoff(Clock clock) {
@@ -36,11 +36,18 @@ final class Backoff {
         return f != null && clock.instant().isBefore(f.until);
     }
 
-    synchronized void failed(Multiaddr address) {
+    /** Why the last dial of this address failed. */
+    synchronized String cause(Multiaddr address) {
+        Failures f = failed.get(address);
+        return f == null ? "cause unknown" : f.cause;
+    }
+
+    synchronized void failed(Multiaddr address, Throwable cause) {
         Failures before = failed.get(address);
         int count = before == null ? 1 : before.count + 1;
         Duration pause = FIRST.plusSeconds((long) count * count - 1);
-        failed.put(address, new Failures(count, clock.instant().plus(pause.compareTo(LONGEST) < 0 ? pause : LONGEST)));
+        failed.put(address, new Failures(count, clock.instant().plus(pause.compareTo(LONGEST) < 0 ? pause : LONGEST),
+                cause.getMessage() == null ? cause.toString() : cause.getMessage()));
     }
 
     synchronized void worked(Multiaddr address) {

@@ -54,8 +54,8 @@ final class PeerDialer {
         return all.isEmpty() && !resting.isEmpty() ? CompletableFuture.failedFuture(failedBefore(peer, resting)) : dialAny(peer, all);
     }
 
-    private static HostException failedBefore(PeerId peer, List<Multiaddr> resting) {
-        String addresses = resting.stream().map(Multiaddr::toString).collect(Collectors.joining(", "));
+    private HostException failedBefore(PeerId peer, List<Multiaddr> resting) {
+        String addresses = resting.stream().map(a -> a + " (" + backoff.cause(a) + ")").collect(Collectors.joining(", "));
         return new HostException(Reason.UNREACHABLE,
                 "cannot connect to " + peer + ": " + addresses + " failed a moment ago; the next try comes later");
     }
@@ -71,7 +71,7 @@ final class PeerDialer {
         setup.timeouts.bound(setup.names.resolve(asked), LOOKUP, () -> "no address for " + name, () -> {
         }).whenComplete((found, e) -> {
             if (e != null) {
-                backoff.failed(name);
+                backoff.failed(name, Timeouts.cause(e));
                 result.completeExceptionally(Timeouts.cause(e));
             } else {
                 List<Multiaddr> addresses = found.stream().flatMap(a -> a.withoutPeer().stream()).toList();
@@ -109,7 +109,7 @@ final class PeerDialer {
                 return;
             }
             if (!dial.isCancelled()) {
-                backoff.failed(address);
+                backoff.failed(address, Timeouts.cause(e));
             }
             result.completeExceptionally(Timeouts.cause(e));
         });

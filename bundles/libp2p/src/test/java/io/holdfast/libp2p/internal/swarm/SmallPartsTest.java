@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.model.Multiaddr;
 import io.holdfast.spi.host.Host;
 import io.holdfast.spi.host.ProtocolHandler;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Clock;
@@ -46,7 +47,8 @@ class SmallPartsTest {
         Backoff backoff = new Backoff(clock);
         long last = 0;
         for (int i = 0; i < 30; i++) {
-            backoff.failed(address(1));
+            backoff.failed(address(1), new ConnectException("Connection refused"));
+            assertThat(backoff.cause(address(1))).isEqualTo("Connection refused");
             long seconds = 0;
             while (backoff.isResting(address(1))) {
                 clock.now = clock.now.plusSeconds(1);
@@ -56,7 +58,7 @@ class SmallPartsTest {
             last = seconds;
         }
         assertThat(last).isEqualTo(300);
-        backoff.failed(address(1));
+        backoff.failed(address(1), new ConnectException("Connection refused"));
         backoff.worked(address(1));
         assertThat(backoff.isResting(address(1))).isFalse();
     }
@@ -65,7 +67,7 @@ class SmallPartsTest {
     void soManyAddressesAreRemembered() {
         Backoff backoff = new Backoff(new TestClock());
         for (int i = 0; i < 10_001; i++) {
-            backoff.failed(address(i));
+            backoff.failed(address(i), new ConnectException("Connection refused"));
         }
         assertThat(backoff.isResting(address(0))).isFalse();
         assertThat(backoff.isResting(address(1))).isTrue();

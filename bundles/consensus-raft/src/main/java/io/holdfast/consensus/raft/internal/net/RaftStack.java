@@ -48,7 +48,8 @@ public final class RaftStack {
             new MERGE3().setMinInterval(MERGE_MOST / 10).setMaxInterval(MERGE_MOST),
             new FD_ALL3().setTimeout(silence.toMillis()).setInterval(heartbeat.toMillis()),
             new VERIFY_SUSPECT2().setTimeout(VERIFY),
-            new NAKACK2().useMcastXmit(false).setXmitInterval(RESEND),
+            // a message that overtakes its sender's view is sent again: no reason for a warning
+            new NAKACK2().logDiscardMessages(false).useMcastXmit(false).setXmitInterval(RESEND),
             new UNICAST3().setXmitInterval(RESEND),
             new STABLE(),
             new GMS().printLocalAddress(false).setJoinTimeout(JOIN).setLeaveTimeout(JOIN).setViewAckCollectionTimeout(JOIN),
