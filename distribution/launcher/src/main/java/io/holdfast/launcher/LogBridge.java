@@ -49,7 +49,8 @@ final class LogBridge implements LogService {
 
     // the interface has some thirty methods that differ in the level only: one handler serves them
     private static <L extends Logger> L logger(String name, Class<L> type) {
-        org.slf4j.Logger log = org.slf4j.LoggerFactory.getLogger(name);
+        // Declarative Services logs under the root name, which has the level of the plug-ins
+        org.slf4j.Logger log = org.slf4j.LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME.equals(name) ? "felix" : name);
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
                 (proxy, method, args) -> invoke(log, name, method, args)));
     }

@@ -113,6 +113,8 @@ public final class Logging extends ContextAwareBase implements Configurator {
         ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.INFO);
         LIBRARIES.forEach(name -> context.getLogger(name).setLevel(Level.WARN));
+        // it warns on a host with only loopback, where random channel ids do as well
+        context.getLogger("io.netty.util.internal.MacAddressUtil").setLevel(Level.ERROR);
         for (String part : text.split(",")) {
             String[] words = part.strip().split(":", 2);
             Level level = LEVELS.get(words[words.length - 1].toLowerCase(java.util.Locale.ROOT));

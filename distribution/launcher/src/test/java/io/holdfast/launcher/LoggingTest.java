@@ -16,6 +16,7 @@ class LoggingTest {
         Logging.levels(context, "");
         assertThat(level("com.example.Tracker")).isEqualTo(Level.INFO);
         assertThat(level("org.eclipse.jetty.Server")).isEqualTo(Level.WARN);
+        assertThat(level("io.netty.util.internal.MacAddressUtil")).isEqualTo(Level.ERROR);
     }
 
     @Test
