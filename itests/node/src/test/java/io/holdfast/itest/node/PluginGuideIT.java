@@ -100,6 +100,7 @@ class PluginGuideIT {
     private void changesSettings(RunningNode node, Shell console, String file) throws Exception {
         save(node, file);
         awaitGreeting(node, "Ahoy");
+        awaitLog(node, "the hello tracker uses 8 workers");
         pin(node, console, "with other settings");
     }
 
