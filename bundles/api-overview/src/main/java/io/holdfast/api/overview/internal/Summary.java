@@ -39,13 +39,17 @@ final class Summary {
 
     /** All that a census depends on. */
     private record Basis(List<PeerReport> members, long pins, long position) {
+        List<PeerId> reachable() {
+            return members.stream().filter(peer -> !peer.isAway() && !peer.isDaemonDown()).map(PeerReport::peer).toList();
+        }
+
         String fingerprint() {
             return position + " " + members.stream()
                     .map(peer -> List.of(peer.peer(), peer.isAway(), peer.isDaemonDown(), peer.isFull(), peer.statuses())).toList();
         }
     }
 
-    private record Counted(String fingerprint, Instant at, Fields result) {}
+    private record Counted(Basis basis, Instant at, Fields result) {}
 
     Summary(Parts parts, PeerReports reports, History history, Function<List<PeerReport>, CompletionStage<Fields>> counter, Clock clock) {
         this.parts = parts;
@@ -53,13 +57,16 @@ final class Summary {
         this.history = history;
         this.counter = counter;
         this.clock = clock;
-        this.census = new CachedValue<>(new Counted("", Instant.EPOCH, new Fields()), WAIT, Duration.ofHours(1), this::count);
+        this.census = new CachedValue<>(new Counted(latest, Instant.EPOCH, new Fields()), WAIT, Duration.ofHours(1), this::count);
     }
 
     CompletionStage<Fields> read() {
         return reports.all().thenCompose(members -> ask(State.class, state -> new Basis(members, state.count(), state.position())))
                 .thenCompose(basis -> {
                     latest = basis;
+                    if (!basis.reachable().equals(census.last().basis.reachable())) {
+                        census.expire();
+                    }
                     return census.get().thenApply(counted -> new Fields().put("pins", basis.pins).put("copies", copies(counted, basis)))
                             .thenCombine(ask(Monitor.class, monitor -> peers(basis.members, monitor)), (to, all) -> to.put("peers", all))
                             .thenCombine(ask(Consensus.class, Consensus::leader), (to, leader) -> to.put("leader", leader.orElse(null)));
@@ -74,15 +81,15 @@ final class Summary {
         Basis basis = latest;
         Counted last = census.last();
         Instant now = clock.instant();
-        if (last.fingerprint.equals(basis.fingerprint()) && (last.result.number("short") == 0 || now.isBefore(last.at.plus(RECOUNT)))) {
+        if (last.basis.fingerprint().equals(basis.fingerprint()) && (last.result.number("short") == 0 || now.isBefore(last.at.plus(RECOUNT)))) {
             return CompletableFuture.completedFuture(last);
         }
-        return counter.apply(basis.members).thenApply(result -> new Counted(basis.fingerprint(), now, result));
+        return counter.apply(basis.members).thenApply(result -> new Counted(basis, now, result));
     }
 
     private static @Nullable Fields copies(Counted counted, Basis now) {
-        return counted.fingerprint.isEmpty() ? null
-                : new Fields().put("at", counted.at).put("current", counted.fingerprint.equals(now.fingerprint())).putAll(counted.result);
+        return counted.at.equals(Instant.EPOCH) ? null
+                : new Fields().put("at", counted.at).put("current", counted.basis.fingerprint().equals(now.fingerprint())).putAll(counted.result);
     }
 
     private List<Fields> peers(List<PeerReport> members, Monitor monitor) {

@@ -48,6 +48,11 @@ public final class CachedValue<T> {
         return load.copy().completeOnTimeout(value, waitsUntil - now, TimeUnit.NANOSECONDS);
     }
 
+    /** Lets the next {@link #get} load without a rest. */
+    public void expire() {
+        restsUntil = System.nanoTime();
+    }
+
     /** The value of the last load that succeeded. */
     public T last() {
         return value;
