@@ -6,7 +6,7 @@
   <version>0.1.0</version>
   <packaging>pom</packaging>
   <name>Holdfast: style</name>
-  <description>Formatter and linter of every module (docs/contributing.md).</description>
+  <description>Formatter and linter of every module (CONTRIBUTING.md).</description>
 
   <build>
     <plugins>

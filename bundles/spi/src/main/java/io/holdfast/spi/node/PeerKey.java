@@ -5,7 +5,7 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * A private key, which does not leave its owner, and the peer ID that belongs to it. Thread-safe. {@link Node} is the one of this peer.
- * One that is a service of its own has the property {@link io.holdfast.spi.host.ProtocolHandler#HOST}: it is the key of that host.
+ * One that is a service of its own is the key of a further host, see {@link io.holdfast.spi.api.OwnHost}.
  */
 @ProviderType
 public interface PeerKey {
