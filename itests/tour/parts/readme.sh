@@ -1,0 +1,21 @@
+keep_node=yes
+. "$root/itests/tour/parts/smoke.sh"
+TMPDIR=$work block README export
+printed '"ok":true'
+block README openapi
+jq -e '.openapi | startswith("3.1")' /tmp/holdfast-openapi.json >/dev/null
+block README swap
+printed 'tracker: map serves'
+
+# The README gives a deployed jar two seconds; a busy machine may need longer.
+is_deployed() { holdfast exec parts | grep tracker-example; }
+sleep() { eventually is_deployed; }
+block README deploy
+printed 'tracker: example serves'
+eventually grep 'tracker: durable .* serves instead of example' "$work/node.log"
+
+start_kubo
+block README kubo
+printed '"ipfs":\{"id":"12D3KooW'
+gives 'hello kubo' ipfs cat "$(sed -n 's/^added \(Qm.*\) kubo.txt$/\1/p' "$work/out")"
+stop_node
