@@ -16,7 +16,6 @@ machine() {
 has_pin() { curl "http://$host:9094/allocations/$CID"; }
 pin_on_old_peer() {
   ipfs-cluster-service --config ~/.ipfs-cluster daemon >>old.log 2>&1 &
-  eventually curl -X POST "http://$host:9094/pins/$(echo another | ipfs --api /ip4/127.0.0.1/tcp/5001 add -Q)"
   eventually curl -X POST "http://$host:9094/pins/$CID"
   eventually has_pin
   kill $!
@@ -26,7 +25,7 @@ pin_on_old_peer() {
 machine 1 raft
 pin_on_old_peer
 block migration dry-run
-printed '2 pins, up to term'
+printed '1 pins, up to term'
 block migration first
 eventually curl "http://$host:9094/health/ready"
 eventually has_pin

@@ -131,6 +131,11 @@ final class ClusterRaft extends GuardedRaft {
 
     @Override
     protected void resend(Address target, long from, long to) {
+        if (isOnlyInSnapshot(from)) {
+            // an offer takes no room in the outflow
+            sendSnapshotTo(target);
+            return;
+        }
         Outflow outflow = outflow(target, from - 1);
         if (outflow.isUnderway(from)) {
             return;
@@ -147,17 +152,12 @@ final class ClusterRaft extends GuardedRaft {
     }
 
     @Override
-    protected void resend(Address target, long index) {
-        resend(target, index, index);
-    }
-
-    @Override
     long matched(String member, long index) {
         long match = super.matched(member, index);
         Outflow outflow = outflows.get(member);
         if (outflow != null) {
             outflow.acknowledged(match);
-            if (outflow.takes(match) && match < last_appended && match + 1 >= durable().firstAppended()) {
+            if (outflow.takes(match) && match < last_appended && !isOnlyInSnapshot(match + 1)) {
                 resend(outflow.to(), match + 1, last_appended);
             }
         }

@@ -85,6 +85,29 @@ abstract class SnapshotRaft extends MemberRaft implements SnapshotLog {
         down_prot.down(new EmptyMessage(member).putHeader(id, offer));
     }
 
+    /**
+     * Whether only a snapshot can give a member this entry. A log that began with a snapshot has an empty entry in place of the snapshot's
+     * last change. JGroups would send that entry, and the member would never get the change.
+     */
+    boolean isOnlyInSnapshot(long index) {
+        long first = durable().firstAppended();
+        return first > 0 && (index < first || index == first && durable().get(first).length() == 0);
+    }
+
+    @Override
+    protected void resend(Address target, long from, long to) {
+        if (isOnlyInSnapshot(from)) {
+            sendSnapshotTo(target);
+        } else {
+            super.resend(target, from, to);
+        }
+    }
+
+    @Override
+    protected void resend(Address target, long index) {
+        resend(target, index, index);
+    }
+
     /** Not when JGroups thinks so: see {@link #compact}. */
     @Override
     protected void takeSnapshot() {

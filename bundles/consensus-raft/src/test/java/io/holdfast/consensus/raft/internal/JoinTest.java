@@ -8,6 +8,7 @@ import static io.holdfast.testkit.tracker.PinTrackerFixture.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.model.ClusterException;
+import io.holdfast.spi.state.PinChange;
 import io.holdfast.spi.store.Folders;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -173,6 +174,19 @@ class JoinTest {
         allCount(peers, peers);
         done(lost.consensus.pin(pin(2)));
         allHave(peers, 2);
+    }
+
+    @Test
+    void aPeerThatLacksOnlyTheLastChangeOfTheLeadersSnapshotGetsIt() throws Exception {
+        LiveMember founder = new LiveMember(data, "founder");
+        peers.add(founder);
+        founder.state.apply(List.of(PinChange.put(pin(1))), 1, true);
+        RaftPeers.ready(founder.start(List.of()).consensus);
+        LiveMember newcomer = newcomer();
+        done(newcomer.join(founder));
+        done(newcomer.consensus.pin(pin(2)));
+        done(newcomer.consensus.waitForSync());
+        assertThat(newcomer.state.count()).isEqualTo(2);
     }
 
     @Test
