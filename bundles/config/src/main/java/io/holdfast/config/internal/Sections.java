@@ -29,7 +29,8 @@ final class Sections {
             if (section.path().equals(Schema.USE)) {
                 use(settings, properties);
             }
-            if (!properties.isEmpty()) {
+            // the proxy runs if its section is there, even an empty one
+            if (!properties.isEmpty() || (section.path().startsWith("api.") && settings.said().contains(section.path()))) {
                 out.put(section.pid(), properties);
             }
         }

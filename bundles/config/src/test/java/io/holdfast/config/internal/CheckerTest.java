@@ -126,6 +126,12 @@ class CheckerTest {
     }
 
     @Test
+    void anEmptySectionStartsTheProxy() {
+        assertThat(Sections.properties(check("{'api':{'ipfsproxy':{}}}"))).containsKey("io.holdfast.api.ipfsproxy");
+        assertThat(Sections.properties(check("{'api':{'restapi':{}}}"))).doesNotContainKey("io.holdfast.api.ipfsproxy");
+    }
+
+    @Test
     void whatASectionDoesNotSayFollowsIpfsCluster() {
         Settings settings = check("{'cluster':{},'api':{'restapi':{}}}");
         assertThat(settings.section("cluster")).containsEntry("disable_repinning", false);
