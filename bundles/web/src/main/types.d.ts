@@ -5,7 +5,7 @@ type Params = Record<string, string | undefined>;
 type Reason = 'failed' | 'away' | 'daemon' | 'full' | 'unallocated' | 'behind' | 'pinning';
 
 interface Shortage { reason: Reason; peer?: string }
-interface Share { allocated: number; only_here: number }
+interface Share { allocated: number; immovable: number; only_here: number }
 
 interface Census {
   at: string; current: boolean; pins: number; short: number; unavailable: number; everywhere: number; moving: number;

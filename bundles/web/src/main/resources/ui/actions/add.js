@@ -10,10 +10,12 @@ import { badge, bar, copyable } from '../widgets/basics.js';
 import { act, ask } from '../widgets/dialog.js';
 import { optionFields, optionParams, optionWords } from './pin-options.js';
 
+const DEFAULT_COPIES = 'Default (every peer, unless configured)';
 const MAX_FILES_IN_COMMAND = 100;
 
 /** @type {Set<Upload>} */
 const uploads = new Set();
+addEventListener('hashchange', () => uploads.forEach((one) => one.cid && uploads.delete(one)));
 
 export const isUploading = () => [...uploads].some(({ cid, error }) => !cid && !error);
 
@@ -25,12 +27,12 @@ function pathOf(text) {
   return ['', ...(/^ip(fs|ns|ld)$/.test(segments[0]) ? [] : ['ipfs']), ...segments];
 }
 
-/** @param {Event} event */
-function takeFiles(event) {
+/** @param {Params} values @returns {(event: Event) => void} */
+const takeFiles = (values) => (event) => {
   const input = /** @type {HTMLInputElement} */ (event.target);
   input.closest('dialog')?.close();
-  addFiles(chosen(input.files ?? []));
-}
+  addFiles(chosen(input.files ?? []), values);
+};
 
 /** @param {string} [cid] */
 export function add(cid = '') {
@@ -38,13 +40,13 @@ export function add(cid = '') {
     title: 'Add content',
     verb: 'Pin',
     values: { paths: cid },
-    content: () => html`<div class="row">
-        <label>Upload files<input type="file" multiple @change=${takeFiles}></label>
-        <label>Upload a folder<input type="file" webkitdirectory @change=${takeFiles}></label>
+    content: (values) => html`<div class="row">
+        <label>Upload files<input type="file" multiple @change=${takeFiles(values)}></label>
+        <label>Upload a folder<input type="file" webkitdirectory @change=${takeFiles(values)}></label>
       </div>
       <label>Or pin CIDs or IPFS paths, one on each line
         <textarea name="paths" rows="2" required autofocus spellcheck="false" .defaultValue=${cid}></textarea></label>
-      ${optionFields('', 'As configured')}`,
+      ${optionFields({ name: '' }, DEFAULT_COPIES)}`,
     calls: (values) => (values.paths ?? '').split('\n').map((line) => line.trim()).filter(Boolean).map((line) => ({
       label: line,
       method: 'POST',
@@ -59,8 +61,8 @@ export function add(cid = '') {
 const curlPart = ({ path, file }) =>
   ['-F', `file=${file ? `@"./${path.replace(/["\\]/g, '\\$&')}"` : ';type=application/x-directory'};filename=${encodeURIComponent(path)}`];
 
-/** Several files or folders become one folder, so that one pin holds them all. @param {UploadEntry[]} entries */
-export function addFiles(entries) {
+/** Several files or folders become one folder, so that one pin holds them all. @param {UploadEntry[]} entries @param {Params} [typed] */
+export function addFiles(entries, typed) {
   if (!entries.length) return;
   const roots = [...new Set(entries.map(({ path }) => path.split('/')[0]))];
   const files = entries.flatMap(({ file }) => file ?? []);
@@ -68,9 +70,10 @@ export function addFiles(entries) {
   const hidden = entries.filter(({ path, file }) => file && /\/\./.test(path)).length;
   const wrap = roots.length > 1;
   const name = wrap ? `${roots[0]} and ${roots.length - 1} more` : roots[0];
+  const initial = { ...typed, name: typed?.name || name };
   const content = () => html`<p>${count(files.length, 'file')}, ${bytes(total)}, will be stored under one pin.
-    ${hidden ? `This includes ${count(hidden, 'hidden file')}.` : ''}</p>${optionFields(name, 'As configured')}`;
-  ask({ title: 'Upload', verb: 'Upload', values: { name }, content }, (values) => {
+    ${hidden ? `This includes ${count(hidden, 'hidden file')}.` : ''}</p>${optionFields(initial, DEFAULT_COPIES)}`;
+  ask({ title: 'Upload', verb: 'Upload', values: initial, content }, (values) => {
     // A browser reads no answer while it sends, so a line for each file would block a large folder.
     const path = withQuery('/add', { ...optionParams(values), 'wrap-with-directory': wrap ? 'true' : '', 'root-only': 'true' });
     return {

@@ -10,6 +10,8 @@ import { badge, command, notice } from '../widgets/basics.js';
 import { act, openDialog } from '../widgets/dialog.js';
 import { drainProgress } from '../widgets/peer-table.js';
 
+const LOOPBACK = /\/(127\.|::1\/)/;
+
 /** @param {number} pins @param {Peer[]} peers */
 const amount = (pins, peers) => html`<strong>${count(pins, 'pin')}${pins ? `, about ${bytes(estimateBytes(pins, peers))},` : ''}</strong>`;
 
@@ -17,10 +19,9 @@ const amount = (pins, peers) => html`<strong>${count(pins, 'pin')}${pins ? `, ab
 function moves(peer, fate) {
   if (!state.overview.copies) return html`<p>Counting what will move…</p>`;
   const { everywhere } = state.overview.copies;
-  const { allocated } = shareOf(peer.peer);
-  const takers = present().filter((other) => other.peer !== peer.peer && other.state === 'up' && other.daemon?.free !== 0);
-  return html`<p>${amount(allocated, peer.daemon ? [peer] : present())} will move to other peers.
-    ${allocated ? `${count(takers.length, 'peer')} can take pins. A pin waits if all of them hold it already.` : ''}</p>
+  const { allocated, immovable } = shareOf(peer.peer);
+  return html`<p>${amount(allocated - immovable, peer.daemon ? [peer] : present())} will move to other peers.
+    ${immovable ? `${count(immovable, 'pin is', 'pins are')} already on every peer that is up, and can move only when another peer returns or joins.` : ''}</p>
     ${everywhere ? html`<p>${count(everywhere, 'pin is', 'pins are')} set to be on every peer and will ${fate}.</p>` : ''}`;
 }
 
@@ -30,9 +31,10 @@ export function drain(peer) {
   act({
     title: `Drain ${name}`,
     verb: 'Drain',
-    content: () => html`${moves(peer, 'stay on it')}<p>A pin leaves only when its new copy is complete. The peer stays a member, and you can take it back.</p>`,
+    content: () => html`${moves(peer, 'stay on it')}<p>A pin leaves only when its new copy is complete, and garbage collection frees its space
+      later. The peer stays a member, and you can take it back.</p>`,
     calls: () => [{ label: name, method: 'POST', path: `/peers/${peer.peer}/drain`, command: ['drain', peer.peer] }],
-    done: () => badge('Drain started', ''),
+    done: () => badge('Gets no new pins', ''),
     meanwhile: () => drainProgress(peer.peer),
   });
 }
@@ -96,7 +98,7 @@ export async function rebalance() {
 export async function join() {
   /** @type {[{addresses: string[] | null}, {parts: Part[]}]} */
   const [{ addresses }, { parts }] = await Promise.all([get('/id'), get('/overview/parts')]);
-  const address = addresses?.find((one) => !/\/(127\.|::1\/)/.test(one)) ?? addresses?.[0];
+  const address = addresses?.find((one) => !LOOPBACK.test(one)) ?? addresses?.[0];
   const alone = parts.some((part) => part.name === 'consensus' && part.serving === 'local');
   const before = new Set(state.overview.peers.map(({ peer }) => peer));
   openDialog('Join a new peer', (close) => {
@@ -105,8 +107,10 @@ export async function join() {
         on every peer. Rebalance afterwards to give it a share of the others.</p>
       ${alone || !address
         ? notice('work', 'This node runs alone.', 'Add "consensus": {"raft": {}} to its service.json and restart it. Then other peers can join.')
-        : html`<p>Run this on the new machine. Replace SECRET with <code>cluster.secret</code> from this node's <code>service.json</code>.</p>
-          ${command(`CLUSTER_SECRET=SECRET holdfast init --consensus raft\nholdfast daemon --bootstrap ${quote(address)}`)}
+        : html`<p>Run this on the new machine. Choose a NAME, and replace SECRET with <code>cluster.secret</code> from
+            <code>${state.overview.path}/service.json</code>.</p>
+          ${LOOPBACK.test(address) ? notice('work', 'This node listens only on loopback.', 'Other machines need another cluster.listen_multiaddress.') : ''}
+          ${command(`CLUSTER_PEERNAME=NAME CLUSTER_SECRET=SECRET holdfast init --consensus raft\nholdfast daemon --bootstrap ${quote(address)}`)}
           <p role="status">${joined.length ? badge(`${joined.join(', ')} joined. Its row shows how far it is.`, '') : badge('Waiting for the new peer', 'work')}</p>`}
       <div class="row end"><button @click=${close}>Close</button></div>`;
   });

@@ -4,15 +4,15 @@ import { count } from '../core/format.js';
 import { state } from '../core/state.js';
 import { html } from '../lib/lit-html/lit-html.js';
 
-/** @param {string | undefined} name undefined leaves the field out @param {string} unchosen the first choice of copies */
-export const optionFields = (name, unchosen) => html`<div class="row">
+/** @param {Params} initial without a name, that field is left out @param {string} unchosen the first choice of copies */
+export const optionFields = ({ name, copies, metadata = '' }, unchosen) => html`<div class="row">
     ${name === undefined ? '' : html`<label>Name<input name="name" value=${name} autocomplete="off"></label>`}
     <label>Copies<select name="copies">
-      <option value="">${unchosen}</option><option value="-1">On every peer</option>
-      ${state.overview.peers.map((_, i) => html`<option value=${i + 1}>${count(i + 1, 'copy', 'copies')}</option>`)}
+      <option value="">${unchosen}</option><option value="-1" ?selected=${copies === '-1'}>On every peer</option>
+      ${state.overview.peers.map((_, i) => html`<option value=${i + 1} ?selected=${Number(copies) === i + 1}>${count(i + 1, 'copy', 'copies')}</option>`)}
     </select></label>
   </div>
-  <label>Metadata, one key=value on each line<textarea name="metadata" rows="2"></textarea></label>`;
+  <label>Metadata, one key=value on each line<textarea name="metadata" rows="2" .defaultValue=${metadata}></textarea></label>`;
 
 /** @param {string} [text] @returns {[string, string][]} */
 export const metadataOf = (text = '') =>

@@ -71,7 +71,7 @@ async function change(pins) {
   act({
     title: `Change ${count(pins.length, 'pin')}`,
     verb: 'Change',
-    content: () => html`${names(pins)}${optionFields(pins.length === 1 ? stored[0].name : undefined, 'Unchanged')}
+    content: () => html`${names(pins)}${optionFields(pins.length === 1 ? { name: stored[0].name } : {}, 'Unchanged')}
       <small>Other metadata stays. A key without a value is removed.</small>`,
     calls: (values) => stored.map((pin, i) => ({ label: labelOf(pin), method: 'POST', path: '/pins', body: changed(pin, pins[i].holders, values) })),
     done: () => badge('Changed', ''),

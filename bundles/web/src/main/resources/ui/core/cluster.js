@@ -15,6 +15,9 @@ export function nameOf(id = '') {
   return state.overview.peers.some((other) => other.peer !== id && other.peername === name) ? `${name} (${id.slice(-6)})` : name;
 }
 
+/** Names the peers in a message, and shortens its CIDs. @param {string} text */
+export const withNames = (text) => text.replace(/\w{46,}/g, nameOf);
+
 /** @template {{peer: string}} T @param {T[]} rows */
 export const byName = (rows) => rows.toSorted((a, b) => nameOf(a.peer).localeCompare(nameOf(b.peer), 'en', { numeric: true }));
 
@@ -31,7 +34,7 @@ export const queued = (peer) => tally(peer, 'pin_queued', 'pinning');
 export const failed = (peer) => tally(peer, 'pin_error', 'unexpectedly_unpinned');
 
 /** @param {string} id @returns {Share} */
-export const shareOf = (id) => state.overview.copies?.peers[id] ?? { allocated: 0, only_here: 0 };
+export const shareOf = (id) => state.overview.copies?.peers[id] ?? { allocated: 0, immovable: 0, only_here: 0 };
 
 /** Estimates the bytes of so many pins from the average on these peers. @param {number} pins @param {Peer[]} peers */
 export const estimateBytes = (pins, peers) => (pins * sum(peers.map((peer) => peer.daemon?.used ?? 0))) / Math.max(1, sum(peers.map(pinned)));

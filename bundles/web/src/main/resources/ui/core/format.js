@@ -27,9 +27,6 @@ export function duration(seconds) {
 /** @param {string} id */
 export const shorten = (id) => (id.length > 18 ? `${id.slice(0, 8)}…${id.slice(-6)}` : id);
 
-/** Shortens the CIDs and peer IDs in a message. @param {string} text */
-export const shortenIds = (text) => text.replace(/\w{46,}/g, shorten);
-
 /** @type {Record<string, [string, Tone] | undefined>} */
 const STATUSES = {
   pinned: ['Pinned', ''],

@@ -1,7 +1,7 @@
 // What the console shows when it cannot show current data.
 
 import { explain, hasStatus, logIn } from '../core/api.js';
-import { hasMajority, peerOf } from '../core/cluster.js';
+import { hasMajority, peerOf, withNames } from '../core/cluster.js';
 import { duration } from '../core/format.js';
 import { reload, state } from '../core/state.js';
 import { html } from '../lib/lit-html/lit-html.js';
@@ -48,5 +48,5 @@ export function readinessNotice() {
     return notice('act', 'The node is not ready: the cluster has no majority',
       'Pinned content stays, but the pinset cannot change. Start the peers that are away.');
   }
-  return obstacles.length ? notice('act', 'The node is not ready', obstacles.join('; ')) : '';
+  return obstacles.length ? notice('act', 'The node is not ready', withNames(obstacles.join('; '))) : '';
 }

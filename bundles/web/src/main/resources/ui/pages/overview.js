@@ -57,7 +57,7 @@ function forecast() {
   const [first] = present().sort((a, b) => secondsUntilFull(a) - secondsUntilFull(b));
   const seconds = first ? secondsUntilFull(first) : Infinity;
   const free = `${bytes(sum(present().map((peer) => peer.daemon?.free ?? 0)))} free.`;
-  if (seconds === Infinity) return html`<p class="muted">${free} No growth was measured in the last hour.</p>`;
+  if (seconds === Infinity) return html`<p class="muted">${free} No recent growth was measured.</p>`;
   const when = seconds > 1000 * DAY ? 'more than 1,000 days' : duration(seconds);
   return html`<p class=${seconds < 7 * DAY ? 'act' : 'muted'}>${free}
     ${seconds ? `At the present rate, the first disk (${nameOf(first.peer)}) is full in ${when}.` : `The disk of ${nameOf(first.peer)} is full.`}</p>`;

@@ -2,8 +2,8 @@
 
 import { drain, join, rebalance, remove, takeBack } from '../actions/peers.js';
 import { explain } from '../core/api.js';
-import { hasMajority, nameOf, present, warnings } from '../core/cluster.js';
-import { count, shortenIds } from '../core/format.js';
+import { hasMajority, nameOf, present, warnings, withNames } from '../core/cluster.js';
+import { count } from '../core/format.js';
 import { commandsOf } from '../core/shell.js';
 import { state, toast } from '../core/state.js';
 import { html } from '../lib/lit-html/lit-html.js';
@@ -34,8 +34,10 @@ function buttons(peer) {
 
 /** @param {Peer} peer */
 function trouble(peer) {
-  if (peer.error) return notice('act', `${nameOf(peer.peer)} does not answer. Check its process and its network.`, shortenIds(peer.error));
-  return peer.obstacles?.length && peer.peer !== state.overview.self ? notice('act', `${nameOf(peer.peer)} is not ready.`, peer.obstacles.join('; ')) : '';
+  const cause = peer.error?.replace(/^.* of \w+: /, '');
+  if (cause) return notice('act', `${nameOf(peer.peer)} does not answer. Check its process and its network.`, withNames(cause));
+  if (!peer.obstacles?.length || peer.peer === state.overview.self) return '';
+  return notice('act', `${nameOf(peer.peer)} says that it is not ready.`, withNames(peer.obstacles.join('; ')));
 }
 
 /** @type {Page} */

@@ -3,8 +3,8 @@
 import { add } from '../actions/add.js';
 import { labelOf, pinButtons } from '../actions/pins.js';
 import { get, hasStatus } from '../core/api.js';
-import { byName, copiesWords, nameOf, peerOf } from '../core/cluster.js';
-import { bytes, count, duration, shorten, shortenIds, statusWords } from '../core/format.js';
+import { byName, copiesWords, nameOf, peerOf, withNames } from '../core/cluster.js';
+import { bytes, count, duration, shorten, statusWords } from '../core/format.js';
 import { commandsOf } from '../core/shell.js';
 import { state } from '../core/state.js';
 import { html } from '../lib/lit-html/lit-html.js';
@@ -41,7 +41,7 @@ function status(row) {
   const away = peerOf(row.peer)?.away_seconds;
   if (!row.status && away !== undefined) return badge(`Away for ${duration(away)}`, 'act');
   const cause = CAUSES.find(([pattern]) => pattern.test(row.error))?.[1];
-  return html`${badge(...statusWords(row.status))}${cause && row.status ? html`<div>${cause}</div>` : ''}<small title=${row.error}>${shortenIds(row.error)}</small>`;
+  return html`${badge(...statusWords(row.status))}${cause && row.status ? html`<div>${cause}</div>` : ''}<small title=${row.error}>${withNames(row.error)}</small>`;
 }
 
 /** @param {PinOnPeer} row */

@@ -1,18 +1,18 @@
 // The events of all members as sentences.
 
-import { nameOf, peerOf } from '../core/cluster.js';
-import { shortenIds, statusWords } from '../core/format.js';
+import { nameOf, peerOf, withNames } from '../core/cluster.js';
+import { statusWords } from '../core/format.js';
 import { html } from '../lib/lit-html/lit-html.js';
 import { time } from './basics.js';
 
-/** Every member reports a new leader or a lost peer. Equal sentences within this time are one event. */
+/** Every member reports a change of the pinset. Equal sentences within this time are one event. */
 const SAME_EVENT_MS = 5000;
 const SHOWN = 10;
 
 /** Empty for what an operator need not read. @param {MemberEvent} event */
 function sentence(event) {
   const member = nameOf(event.member);
-  const reason = event.error ? `: ${shortenIds(event.error)}` : '';
+  const reason = event.error ? `: ${withNames(event.error)}` : '';
   switch (event.kind) {
     case 'pin_added': return 'Added to the pinset, or changed';
     case 'pin_removed': return 'Removed from the pinset';
@@ -28,9 +28,16 @@ function sentence(event) {
   }
 }
 
+/** A member that starts reports the leader and all peers, which is no news. @param {MemberEvent} event @param {MemberEvent[]} older */
+function isNews({ kind, peer }, older) {
+  if (kind === 'leader') return older.find((other) => other.kind === kind && other.peer)?.peer !== peer;
+  return !kind.startsWith('peer_') || older.find((other) => other.kind.startsWith('peer_') && other.peer === peer)?.kind !== kind;
+}
+
 /** @param {MemberEvent[]} events the newest first */
 export function eventList(events) {
   const lines = events
+    .filter((event, i) => isNews(event, events.slice(i + 1)))
     .map((event) => ({ text: sentence(event), at: event.at }))
     .filter(({ text, at }, i, all) =>
       text && !all.slice(0, i).some((newer) => newer.text === text && Date.parse(newer.at) - Date.parse(at) < SAME_EVENT_MS));

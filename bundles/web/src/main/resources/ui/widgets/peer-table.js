@@ -17,7 +17,7 @@ export function drainProgress(id) {
   if (!state.overview.copies) return '';
   const { everywhere } = state.overview.copies;
   if (!left) return html`<small>No pins left to move${everywhere ? `; ${count(everywhere, 'stays', 'stay')} on every peer` : ''}</small>`;
-  const waiting = state.overview.copies.moving ? '' : ', waiting for a peer to take them';
+  const waiting = state.overview.copies.moving ? '' : ', waiting for another peer';
   return html`${bar('Pins moved', total - left, total)}<small>${count(left, 'pin')} left${waiting}</small>`;
 }
 
@@ -45,7 +45,7 @@ function disk({ daemon }) {
 function daemonWords({ daemon }) {
   if (!daemon) return '';
   if (daemon.error) return html`<small class="act">${daemon.error}</small>`;
-  return daemon.variant === 'http' ? `kubo ${daemon.version}` : daemon.variant;
+  return html`<span class="tight">${daemon.variant === 'http' ? `kubo ${daemon.version}` : daemon.variant}</span>`;
 }
 
 /** @param {Peer} peer */
@@ -69,7 +69,7 @@ export function peerTable(...moreColumns) {
   return table(byName(state.overview.peers).sort((a, b) => trouble(b) - trouble(a)), (peer) => peer.peer, [
     ['Peer', 'name', identity],
     ['State', '', condition],
-    ['Disk', '', disk],
+    ['Disk', 'tight', disk],
     ['Pinned', 'number', counted(pinned, '')],
     ['Queue', 'number', counted(queued, 'pinning')],
     ['Failed', 'number act', counted(failed, 'failed')],

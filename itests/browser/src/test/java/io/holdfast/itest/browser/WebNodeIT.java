@@ -71,7 +71,9 @@ class WebNodeIT {
         Files.createDirectory(site.resolve("empty"));
         Files.writeString(site.resolve("<b> \"100%41\"+.txt"), "odd");
         Files.writeString(site.resolve("index.html"), "<form method=post action=" + node.rest() + "/pins/" + MISSING + "><button>Pin");
-        visitor.drops(site).sees("2 files");
+        visitor.presses("Add").types("Name", "kept").chooses("copies", "1").top().getByLabel("Upload a folder").setInputFiles(site);
+        assertThat(visitor.sees("2 files").commands().get(0)).contains("--name kept -rmin 1");
+        visitor.presses("Cancel").drops(site).sees("2 files");
         List<String> commands = visitor.commands();
         visitor.presses("Upload").follows("site").sees("site has 1 of 1 copy");
         String cid = visitor.page.url().replaceAll(".*/", "");

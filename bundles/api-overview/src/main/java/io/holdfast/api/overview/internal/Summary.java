@@ -40,7 +40,7 @@ final class Summary {
     /** All that a census depends on. */
     private record Basis(List<PeerReport> members, long pins, long position) {
         List<PeerId> reachable() {
-            return members.stream().filter(peer -> !peer.isAway() && !peer.isDaemonDown()).map(PeerReport::peer).toList();
+            return members.stream().filter(PeerReport::isReachable).map(PeerReport::peer).toList();
         }
 
         String fingerprint() {

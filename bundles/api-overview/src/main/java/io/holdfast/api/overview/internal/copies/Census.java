@@ -23,6 +23,7 @@ import java.util.TreeMap;
 public final class Census {
     private final Map<Shortage, Long> reasons = new HashMap<>();
     private final Map<PeerId, Share> shares = new TreeMap<>();
+    private final List<PeerId> reachable;
     private long pins;
     private long lacking;
     private long unavailable;
@@ -32,15 +33,19 @@ public final class Census {
     /** The pins of one peer. */
     private static final class Share {
         long allocated;
+        /** Allocated pins that all reachable members have already, so that none can take them over. */
+        long immovable;
         long held;
         long onlyHere;
     }
 
-    private Census() {}
+    private Census(List<PeerReport> members) {
+        reachable = members.stream().filter(PeerReport::isReachable).map(PeerReport::peer).toList();
+    }
 
     /** Counts; blocks until the pinset ends. */
     public static Fields take(Cluster cluster, List<PeerReport> members, CopyJudge.StatusLists lists) {
-        Census census = new Census();
+        Census census = new Census(members);
         try (FeedCursor<Pin> pinset = new FeedCursor<>(cluster.allocations(EnumSet.allOf(PinType.class)));
                 CopyJudge judge = new CopyJudge(members, lists, StatusQuery.of(CopyJudge.TROUBLE))) {
             for (Pin pin = pinset.peek(); pin != null; pinset.skip(), pin = pinset.peek()) {
@@ -59,7 +64,12 @@ public final class Census {
         if (copies.pin().everywhere()) {
             everywhere++;
         } else {
-            copies.pin().allocations().forEach(peer -> share(peer).allocated++);
+            boolean isImmovable = copies.pin().allocations().containsAll(reachable) && !PinCopies.isMoving(copies.pin());
+            for (PeerId peer : copies.pin().allocations()) {
+                Share share = share(peer);
+                share.allocated++;
+                share.immovable += isImmovable ? 1 : 0;
+            }
         }
         moving += PinCopies.isMoving(copies.pin()) ? 1 : 0;
         for (PeerId holder : copies.holders()) {
@@ -90,7 +100,7 @@ public final class Census {
     private Fields toFields() {
         Fields byPeer = new Fields();
         shares.forEach((peer, share) -> byPeer.put(peer.toString(),
-                new Fields().put("allocated", share.allocated).put("only_here", share.onlyHere)));
+                new Fields().put("allocated", share.allocated).put("immovable", share.immovable).put("only_here", share.onlyHere)));
         List<Fields> byReason = reasons.keySet().stream()
                 .sorted(Comparator.comparing(Shortage::reason).thenComparing(shortage -> String.valueOf(shortage.peer())))
                 .map(shortage -> shortage.toFields().put("pins", reasons.get(shortage))).toList();

@@ -47,7 +47,7 @@ public final class CopyJudge implements AutoCloseable {
         unlisted = query.statuses().isAll() ? TrackerStatus.UNPINNED : TrackerStatus.PINNED;
         for (PeerReport member : reports) {
             members.put(member.peer(), member);
-            if (!member.isAway() && !member.isDaemonDown()) {
+            if (member.isReachable()) {
                 lists.put(member.peer(), new FeedCursor<>(source.open(member.peer(), query)));
             }
         }

@@ -21,6 +21,11 @@ public record PeerReport(PeerId peer, Fields said, long clockOffset, @Nullable I
         return said.object("daemon").has("error");
     }
 
+    /** Whether its copies can be read. */
+    public boolean isReachable() {
+        return !isAway() && !isDaemonDown();
+    }
+
     public boolean isFull() {
         return said.object("daemon").has("free") && said.object("daemon").number("free") == 0;
     }

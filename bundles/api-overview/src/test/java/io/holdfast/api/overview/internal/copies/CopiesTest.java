@@ -130,6 +130,8 @@ class CopiesTest {
         cluster.pins.put(moving.cid(), moving.withOptions(moving.options().withMetadata(Map.of(Reallocation.MARK, A.toString()))));
         pin(3, List.of(A, B), PINNED, PINNED);
         assertThat(census()).isEqualTo("1 short, 0 unavailable [1 unallocated]");
+        assertThat(Census.take(cluster, members(), this::list).object("peers").object(A.toString()))
+                .hasToString("{\"allocated\":2,\"immovable\":1,\"only_here\":1}");
     }
 
     @Test
