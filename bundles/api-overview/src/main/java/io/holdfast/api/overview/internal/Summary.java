@@ -81,7 +81,8 @@ final class Summary {
         Basis basis = latest;
         Counted last = census.last();
         Instant now = clock.instant();
-        if (last.basis.fingerprint().equals(basis.fingerprint()) && (last.result.number("short") == 0 || now.isBefore(last.at.plus(RECOUNT)))) {
+        if (last.basis.fingerprint().equals(basis.fingerprint())
+                && (last.result.number("short") == 0 || now.isBefore(last.at.plus(RECOUNT)))) {
             return CompletableFuture.completedFuture(last);
         }
         return counter.apply(basis.members).thenApply(result -> new Counted(basis, now, result));
@@ -89,7 +90,8 @@ final class Summary {
 
     private static @Nullable Fields copies(Counted counted, Basis now) {
         return counted.at.equals(Instant.EPOCH) ? null
-                : new Fields().put("at", counted.at).put("current", counted.basis.fingerprint().equals(now.fingerprint())).putAll(counted.result);
+                : new Fields().put("at", counted.at).put("current", counted.basis.fingerprint().equals(now.fingerprint()))
+                        .putAll(counted.result);
     }
 
     private List<Fields> peers(List<PeerReport> members, Monitor monitor) {

@@ -103,7 +103,9 @@ class UploadTest {
     @Test
     void allFailWhenTheDaemonLeaves() {
         try (BlockUpload upload = get(connector.upload())) {
-            daemon.interrupt("dag/import", c -> c.hang());
+            // The daemon must read nothing, or all blocks could be sent before it stops.
+            CompletableFuture<Void> stopped = new CompletableFuture<>();
+            daemon.interrupt("dag/import", c -> stopped.join());
             List<CompletableFuture<?>> puts = new ArrayList<>();
             byte[] much = new byte[1 << 20];
             for (int i = 0; i < 50; i++) {
@@ -111,6 +113,7 @@ class UploadTest {
             }
             eventually(() -> calls("dag/import") == 2);
             daemon.stop();
+            stopped.complete(null);
             assertThatThrownBy(() -> puts.forEach(Connectors::get)).isInstanceOf(ClusterException.NotReady.class);
             assertThatThrownBy(() -> get(upload.put(Cid.ofRaw(much), ByteBuffer.wrap(much)))).isInstanceOf(ClusterException.NotReady.class);
         }
