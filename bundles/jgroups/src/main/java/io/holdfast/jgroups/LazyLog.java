@@ -12,6 +12,8 @@ import org.jgroups.logging.Slf4jLogImpl;
 public final class LazyLog extends Slf4jLogImpl {
     /** "Unable to find an address other than loopback": harmless, because raft runs over libp2p and JGroups binds no socket. */
     private static final String ONLY_LOOPBACK = "JGRP000026";
+    /** "No physical address, dropping message": normal just after a peer has joined. JGroups looks the address up and sends again. */
+    private static final String ADDRESS_NOT_YET_KNOWN = "JGRP000032";
 
     private LazyLog(Class<?> of) {
         super(of);
@@ -52,7 +54,7 @@ public final class LazyLog extends Slf4jLogImpl {
 
     @Override
     public void warn(String format, Object... args) {
-        if (format != null && format.startsWith(ONLY_LOOPBACK)) {
+        if (format != null && (format.startsWith(ONLY_LOOPBACK) || format.startsWith(ADDRESS_NOT_YET_KNOWN))) {
             debug(format, args);
         } else {
             super.warn(format, args);

@@ -147,7 +147,8 @@ final class FrontServlet extends HttpServlet {
         if (away != null) {
             response.setHeader("Retry-After", Long.toString(Math.max(1, away.retryAfter().toSeconds())));
         }
-        String text = away != null ? "no " + slot + " API is serving at the moment, try again" : "internal error, see the log of this peer";
+        String text = away != null ? "no " + slot + " API is serving this path at the moment, try again"
+                : "internal error, see the log of this peer";
         byte[] body = ("{\"code\":" + response.getStatus() + ",\"message\":\"" + text + "\"}\n").getBytes(StandardCharsets.US_ASCII);
         response.setContentType("application/json");
         response.getOutputStream().write(body);

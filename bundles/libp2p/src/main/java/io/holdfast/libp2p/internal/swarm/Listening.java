@@ -54,7 +54,7 @@ final class Listening {
         List<Channel> leaving = new ArrayList<>();
         List<Multiaddr> coming = addresses.stream().filter(Addresses::isTcp).toList();
         addresses.stream().filter(a -> !Addresses.isTcp(a))
-                .forEach(a -> LOG.info("{} does not listen on {}: of a transport that this node does not have", name, a));
+                .forEach(a -> LOG.info("{} does not listen on {}: only TCP is supported", name, a));
         synchronized (this) {
             if (isClosed) {
                 return CompletableFuture.completedFuture(null);
