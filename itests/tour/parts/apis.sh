@@ -3,10 +3,13 @@ A=http://127.0.0.1:9094
 pins() { curl "$A/allocations?${1:-}" | jq -s length; }
 mkdir -m 700 "$HOLDFAST_PATH"
 cat >"$HOLDFAST_PATH/service.json" <<END
-{"cluster": {}, "ipfs_connector": {"ipfshttp": {}}, "api": {"restapi": {}, "pinsvcapi": {}, $(grep '^"ipfsproxy"' "$root/docs/proxy.md")}}
+{"cluster": {}, "observations": {"metrics": {"enable_stats": true}},
+ "ipfs_connector": {"ipfshttp": {}}, "api": {"restapi": {}, "pinsvcapi": {}, $(grep '^"ipfsproxy"' "$root/docs/proxy.md")}}
 END
 start_kubo
 start_node
+# Like the files of IPFS Cluster, this one has no section holdfast.http.
+eventually curl http://127.0.0.1:8888/metrics
 
 echo 'hello proxy' >file.txt
 eventually curl -X POST http://127.0.0.1:9095/api/v0/version

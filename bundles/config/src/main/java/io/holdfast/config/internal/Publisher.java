@@ -26,7 +26,7 @@ final class Publisher {
     List<String> publish(Map<String, Map<String, Object>> wanted) throws IOException {
         List<String> touched = new ArrayList<>();
         for (Section section : Schema.sections()) {
-            Map<String, Object> properties = wanted.get(section.pid());
+            Map<String, Object> properties = wanted.getOrDefault(section.pid(), isAlwaysPublished(section) ? Map.of() : null);
             Configuration old = existing(section.pid());
             if (properties == null) {
                 if (old != null) {
@@ -39,6 +39,14 @@ final class Publisher {
             }
         }
         return touched;
+    }
+
+    /**
+     * Felix SCR stops at the first PID of a component that has no configuration, and ignores the PIDs behind it. So an absent section gets an
+     * empty one, unless the configuration itself switches a listener on.
+     */
+    private static boolean isAlwaysPublished(Section section) {
+        return section.component() && (!section.path().startsWith("api.") || section.path().equals(Schema.RESTAPI));
     }
 
     private Configuration existing(String pid) throws IOException {
