@@ -87,6 +87,7 @@ stop_node() {
 start_kubo() {
   ipfs init --profile=test >/dev/null
   ipfs config Addresses.API /ip4/127.0.0.1/tcp/5001
+  ipfs config --json Experimental.FilestoreEnabled "${filestore:-false}"
   IPFS_TELEMETRY=off ipfs daemon --offline >"$work/kubo.log" 2>&1 &
   eventually curl -X POST http://127.0.0.1:5001/api/v0/id
 }

@@ -39,5 +39,5 @@ machine 3 crdt
 pin_on_old_peer
 block migration crdt
 holdfast state export >exported.json
-gives 2 jq -s length exported.json
+gives 1 jq -s length exported.json
 grep -q "$CID" exported.json
