@@ -7,10 +7,10 @@ import io.holdfast.spi.node.PeerKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -84,6 +84,15 @@ class ConfigComponentTest {
         return events.poll(SECONDS, TimeUnit.SECONDS);
     }
 
+    private List<String> beforeNode() throws InterruptedException {
+        List<String> seen = new ArrayList<>();
+        for (String event = next(); !"node".equals(event); event = next()) {
+            assertThat(event).as("an event after %s", seen).isNotNull();
+            seen.add(event);
+        }
+        return seen;
+    }
+
     private Object property(String pid, String key) throws Exception {
         Configuration[] found = admin.listConfigurations("(service.pid=" + pid + ")");
         return found == null ? null : found[0].getProperties().get(key);
@@ -93,8 +102,9 @@ class ConfigComponentTest {
     void theNodeComesWhenEverybodyHasItsConfiguration() throws Exception {
         write("{'pin_tracker':{'stateless':{'concurrent_pins':3}},'holdfast':{'use':{'tracker':'map'}}}");
         start();
-        List<String> seen = new CopyOnWriteArrayList<>(List.of(next(), next(), next(), next()));
-        assertThat(seen).last().isEqualTo("node");
+        List<String> seen = beforeNode();
+        assertThat(seen).as("absent sections").contains("updated io.holdfast.http", "updated io.holdfast.placement")
+                .doesNotContain("updated io.holdfast.api.ipfsproxy", "updated io.holdfast.api.pinsvcapi");
         assertThat(seen).contains("updated io.holdfast.pin_tracker.stateless", "updated io.holdfast.use");
         assertThat(property("io.holdfast.pin_tracker.stateless", "concurrent_pins")).isEqualTo(3L);
         assertThat((Object[]) property("io.holdfast.api.restapi", "http_listen_multiaddress")).isEmpty();
@@ -102,7 +112,8 @@ class ConfigComponentTest {
         write("{'pin_tracker':{'stateless':{'concurrent_pins':4}},'holdfast':{'use':{'tracker':'map'}}}");
         assertThat(next()).isEqualTo("updated io.holdfast.pin_tracker.stateless");
         write("{'pin_tracker':{'stateless':{'concurrent_pins':4}}}");
-        assertThat(next()).isEqualTo("deleted io.holdfast.use");
+        assertThat(next()).isEqualTo("updated io.holdfast.use");
+        assertThat(property("io.holdfast.use", "tracker")).isNull();
 
         component.stop();
         component.stop();
@@ -147,8 +158,7 @@ class ConfigComponentTest {
     void asBeforeNothingIsUpdatedAtTheNextStart() throws Exception {
         write("{'api':{'restapi':{'headers':{'a':['b']}}}}");
         start();
-        assertThat(next()).isEqualTo("updated io.holdfast.api.restapi");
-        assertThat(next()).isEqualTo("node");
+        assertThat(beforeNode()).contains("updated io.holdfast.api.restapi");
         component.stop();
         assertThat(next()).isEqualTo("no node");
         start();
