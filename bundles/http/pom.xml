@@ -46,7 +46,7 @@
             <configuration>
               <includes>
                 <include>**/TestFront.class</include>
-                <include>**/RestListenerContract*.class</include>
+                <include>**/FrontApiContract*.class</include>
               </includes>
             </configuration>
           </execution>

@@ -2,7 +2,7 @@ package io.holdfast.web.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.http.internal.RestListenerContract;
+import io.holdfast.http.internal.FrontApiContract;
 import io.holdfast.spi.api.Api;
 import io.holdfast.testkit.api.RawHttp;
 import io.holdfast.testkit.node.TestNode;
@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class WebApiTest extends RestListenerContract {
+class WebApiTest extends FrontApiContract {
     @Override
     protected Api open() throws IOException {
         return new WebApi(new TestParts(), TestNode.in(null));

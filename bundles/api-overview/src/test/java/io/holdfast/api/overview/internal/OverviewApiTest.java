@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.api.engine.ApiSettings;
 import io.holdfast.events.internal.EventBoard;
-import io.holdfast.http.internal.RestListenerContract;
+import io.holdfast.http.internal.FrontApiContract;
 import io.holdfast.http.internal.TestFront;
 import io.holdfast.http.internal.access.AccessSettings;
 import io.holdfast.http.internal.access.ListenerAccess;
@@ -154,7 +154,7 @@ class OverviewApiTest {
     }
 
     @Nested
-    class Swaps extends RestListenerContract {
+    class Swaps extends FrontApiContract {
         @Override
         protected Api open() throws IOException {
             return newApi();

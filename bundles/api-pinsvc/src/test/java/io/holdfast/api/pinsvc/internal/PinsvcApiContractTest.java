@@ -1,12 +1,10 @@
 package io.holdfast.api.pinsvc.internal;
 
 import io.holdfast.api.engine.ApiSettings;
-import io.holdfast.http.internal.TestFront;
+import io.holdfast.http.internal.FrontApiContract;
 import io.holdfast.http.internal.access.ListenerAccess;
 import io.holdfast.spi.api.Api;
-import io.holdfast.spi.part.Parts;
 import io.holdfast.spi.request.PinRequest;
-import io.holdfast.testkit.api.ApiContract;
 import io.holdfast.testkit.api.FakeCluster;
 import io.holdfast.testkit.node.TestNode;
 import io.holdfast.testkit.parts.TestParts;
@@ -17,7 +15,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 
-class PinsvcApiContractTest extends ApiContract {
+class PinsvcApiContractTest extends FrontApiContract {
     private final FakeCluster cluster = new FakeCluster();
     private final ListenerAccess access = new ListenerAccess(Clock.systemUTC());
 
@@ -38,22 +36,6 @@ class PinsvcApiContractTest extends ApiContract {
     @Override
     protected void close(Api api) {
         ((PinsvcApi) api).stop();
-    }
-
-    @Override
-    protected Front front(Parts parts) {
-        TestFront front = new TestFront(parts, "pinsvc", access, 0);
-        return new Front() {
-            @Override
-            public String address() {
-                return front.address();
-            }
-
-            @Override
-            public void close() {
-                front.close();
-            }
-        };
     }
 
     @Override

@@ -73,11 +73,7 @@ final class EventStreams {
             }
         }
         for (String cid : values(q, "cid")) {
-            try {
-                cids.add(Cid.parse(cid));
-            } catch (IllegalArgumentException e) {
-                throw new ClusterException.Invalid("error decoding Cid: " + e.getMessage());
-            }
+            cids.add(Query.cid(cid));
         }
         return new EventFilter(kinds, cids);
     }

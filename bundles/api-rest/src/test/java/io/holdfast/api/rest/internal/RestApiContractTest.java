@@ -1,6 +1,6 @@
 package io.holdfast.api.rest.internal;
 
-import io.holdfast.http.internal.RestListenerContract;
+import io.holdfast.http.internal.FrontApiContract;
 import io.holdfast.http.internal.access.ListenerAccess;
 import io.holdfast.model.Cid;
 import io.holdfast.model.Pin;
@@ -15,7 +15,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 
-class RestApiContractTest extends RestListenerContract {
+class RestApiContractTest extends FrontApiContract {
     private final FakeCluster cluster = new FakeCluster();
 
     RestApiContractTest() {

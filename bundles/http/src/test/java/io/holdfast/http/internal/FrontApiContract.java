@@ -3,8 +3,8 @@ package io.holdfast.http.internal;
 import io.holdfast.spi.part.Parts;
 import io.holdfast.testkit.api.ApiContract;
 
-/** The contract of an Api of the REST listener, on the real front. */
-public abstract class RestListenerContract extends ApiContract {
+/** The contract of an Api on the real front, by default on the REST listener. */
+public abstract class FrontApiContract extends ApiContract {
     @Override
     protected Front front(Parts parts) {
         TestFront front = new TestFront(parts, slot());
