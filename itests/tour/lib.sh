@@ -9,7 +9,7 @@ export PATH=${HOLDFAST_PEERS:-${HOLDFAST_CACHE:-$HOME/.cache/holdfast}/peers}:$d
 export HOME=$work HOLDFAST_PATH=$work/.holdfast XDG_CACHE_HOME=$work/caches CLUSTER_MDNSINTERVAL=0s
 unset IPFS_PATH IPFS_CLUSTER_PATH http_proxy https_proxy HTTP_PROXY HTTPS_PROXY
 ip link set lo up
-# A network card that leads nowhere: Netty and JGroups warn on a machine without one.
+# A network card that leads nowhere, with the address that the docs use.
 ip link add card type veth peer name wire
 ip address add 192.0.2.1/32 dev card
 ip link set card up
