@@ -84,10 +84,10 @@
     <pluginManagement>
       <plugins>
         <plugin>
-          <!-- for the bundles that export packages: compares each build with the released jar in the test resources (docs/architecture.md) -->
+          <!-- for the bundles that export packages: compares each build with the released jars in the test resources (docs/architecture.md) -->
           <groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp-maven-plugin</artifactId><version>0.25.6</version>
           <configuration>
-            <oldVersion><file><path>${project.basedir}/src/test/resources/released/${project.artifactId}.jar</path></file></oldVersion>
+            <oldVersion><file><path>${project.basedir}/src/test/resources/released/fb189d5/${project.artifactId}.jar</path></file></oldVersion>
             <newVersion><file><path>${project.build.directory}/${project.build.finalName}.jar</path></file></newVersion>
             <parameter>
               <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
@@ -110,6 +110,31 @@
               <!-- only the node implements these interfaces, so that new abstract methods break no plug-in -->
               <id>released-provider-types</id><phase>package</phase><goals><goal>cmp</goal></goals>
               <configuration>
+                <parameter>
+                  <includes><include>@org.osgi.annotation.versioning.ProviderType</include></includes>
+                  <overrideCompatibilityChangeParameters>
+                    <overrideCompatibilityChangeParameter>
+                      <compatibilityChange>METHOD_ADDED_TO_INTERFACE</compatibilityChange>
+                      <binaryCompatible>true</binaryCompatible>
+                      <sourceCompatible>true</sourceCompatible>
+                    </overrideCompatibilityChangeParameter>
+                  </overrideCompatibilityChangeParameters>
+                </parameter>
+              </configuration>
+            </execution>
+            <execution>
+              <id>first-release</id><phase>package</phase><goals><goal>cmp</goal></goals>
+              <configuration>
+                <oldVersion><file><path>${project.basedir}/src/test/resources/released/339055d/${project.artifactId}.jar</path></file></oldVersion>
+                <parameter>
+                  <excludes><exclude>@org.osgi.annotation.versioning.ProviderType</exclude></excludes>
+                </parameter>
+              </configuration>
+            </execution>
+            <execution>
+              <id>first-release-provider-types</id><phase>package</phase><goals><goal>cmp</goal></goals>
+              <configuration>
+                <oldVersion><file><path>${project.basedir}/src/test/resources/released/339055d/${project.artifactId}.jar</path></file></oldVersion>
                 <parameter>
                   <includes><include>@org.osgi.annotation.versioning.ProviderType</include></includes>
                   <overrideCompatibilityChangeParameters>

@@ -9,6 +9,6 @@ import org.junit.jupiter.api.Test;
 class PackageVersionsTest {
     @Test
     void theVersionsOfThisBuildFollowItsChanges() throws Exception {
-        assertThat(PackageVersions.faults(Path.of("target/classes"), Path.of("src/test/resources/released/spi.jar"))).isEmpty();
+        assertThat(PackageVersions.faults(Path.of("target/classes"), Path.of("src/test/resources/released/fb189d5/spi.jar"))).isEmpty();
     }
 }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class PackageVersionsTest {
-    private static final Path RELEASED = Path.of("src/test/resources/released/model.jar");
+    private static final Path RELEASED = Path.of("src/test/resources/released/fb189d5/model.jar");
 
     @Test
     void theVersionsOfThisBuildFollowItsChanges() throws Exception {
@@ -19,7 +19,7 @@ class PackageVersionsTest {
         try (Jar current = new Jar(RELEASED.toFile()); Jar released = new Jar(RELEASED.toFile())) {
             released.remove("io/holdfast/model/PinPath.class");
             assertThat(PackageVersions.faults(current, released)).singleElement().asString()
-                    .startsWith("io.holdfast.model has version 1.2.0").contains("expected @Version(\"1.3.0\")", "PinPath");
+                    .startsWith("io.holdfast.model has version 1.3.0").contains("expected @Version(\"1.4.0\")", "PinPath");
         }
     }
 

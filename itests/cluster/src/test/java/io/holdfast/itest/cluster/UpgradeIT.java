@@ -22,13 +22,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Three peers of the released version are upgraded one after the other, each over its data folder, while clients pin and unpin through all
- * of them. Both versions lead the other one for a while. The variable {@code HOLDFAST_RELEASED} names the released distribution.
+ * Three peers of a released version are upgraded one after the other, each over its data folder, while clients pin and unpin through all
+ * of them. Both versions lead the other one for a while. The variable {@code HOLDFAST_RELEASED} names the folder with the releases.
  */
 @EnabledIfEnvironmentVariable(named = UpgradeIT.RELEASED, matches = ".+",
-        disabledReason = "itests/released/install builds the release")
+        disabledReason = "itests/released/install builds the releases")
+@ParameterizedClass
+@ValueSource(strings = {"339055d", "fb189d5"})
 class UpgradeIT {
     static final String RELEASED = "HOLDFAST_RELEASED";
     private static final Duration BOUND = Duration.ofMinutes(2);
@@ -38,10 +42,14 @@ class UpgradeIT {
 
     private final FakeIpfsDaemon kubo = FakeIpfsDaemon.start();
     private final Ledger ledger = new Ledger(1, this::content);
-    private final Distribution released = Distribution.of(Path.of(System.getenv(RELEASED)));
+    private final Distribution released;
     private final Distribution present = Distribution.get();
     private final List<Member> members = new ArrayList<>();
     private final Map<Member, List<BulkStream>> clients = new HashMap<>();
+
+    UpgradeIT(String release) {
+        released = Distribution.of(Path.of(System.getenv(RELEASED), release + ".tar.gz"));
+    }
 
     private String content(String text) {
         DagPb.Block block = DagPb.leaf(text);

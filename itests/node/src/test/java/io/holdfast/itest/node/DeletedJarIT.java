@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DeletedJarIT {
     private static final Duration BOUND = Duration.ofMinutes(1);
-    private static final Path PLUGINS = Path.of("src/test/resources/released/plugins");
+    private static final Path PLUGINS = Path.of("src/test/resources/released/339055d/plugins");
 
     private Path deploy;
     private RunningNode node;

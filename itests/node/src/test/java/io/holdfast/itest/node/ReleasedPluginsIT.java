@@ -9,24 +9,31 @@ import io.holdfast.itest.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Plug-ins that were built against the released version serve on this one. */
+/** Plug-ins that were built against a released version serve on this one. */
+@ParameterizedClass
+@ValueSource(strings = {"339055d", "fb189d5"})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReleasedPluginsIT {
     private static final Duration BOUND = Duration.ofMinutes(1);
 
+    @Parameter
+    String release;
     private Path folder;
     private RunningNode node;
     private Shell shell;
 
-    @BeforeAll
+    @BeforeParameterizedClassInvocation(injectArguments = false)
     void start(@TempDir Path folder) throws Exception {
         this.folder = folder;
         node = Distribution.get().start(folder.resolve("data"));
@@ -34,7 +41,7 @@ class ReleasedPluginsIT {
         shell = new Shell(node.data());
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation(injectArguments = false)
     void stop() throws Exception {
         shell.close();
         assertThat(node.stop()).isZero();
@@ -61,7 +68,7 @@ class ReleasedPluginsIT {
     }
 
     private void use(String part, String variant, String jar) throws Exception {
-        node.deploy(Path.of("src/test/resources/released/plugins", jar + ".jar"), jar + ".jar");
+        node.deploy(Path.of("src/test/resources/released", release, "plugins", jar + ".jar"), jar + ".jar");
         eventually(jar + " is there", BOUND, () -> shell.run("parts"), parts -> parts.contains(jar));
         shell.run("use " + part + " " + variant);
     }
