@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.holdfast</groupId>
     <artifactId>style</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
     <relativePath>config/pom.xml</relativePath>
   </parent>
   <artifactId>holdfast</artifactId>

@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.holdfast</groupId>
   <artifactId>style</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Holdfast: style</name>
   <description>Formatter and linter of every module (CONTRIBUTING.md).</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.holdfast</groupId>
     <artifactId>holdfast</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>distribution</artifactId>
   <packaging>pom</packaging>
@@ -38,7 +38,7 @@
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
                 <fileset><directory>${project.build.directory}/export</directory></fileset>
-                <fileset><directory>${project.build.directory}/holdfast-${project.version}</directory></fileset>
+                <fileset><directory>${project.build.directory}/holdfast</directory></fileset>
               </filesets>
             </configuration>
           </execution>
@@ -112,14 +112,28 @@
       <plugin>
         <artifactId>maven-assembly-plugin</artifactId>
         <configuration>
-          <descriptors><descriptor>src/assembly/unpacked.xml</descriptor><descriptor>src/assembly/packed.xml</descriptor></descriptors>
-          <finalName>holdfast-${project.version}</finalName>
           <appendAssemblyId>false</appendAssemblyId>
           <tarLongFileMode>posix</tarLongFileMode>
           <overrideUid>0</overrideUid><overrideGid>0</overrideGid>
           <overrideUserName>root</overrideUserName><overrideGroupName>root</overrideGroupName>
         </configuration>
-        <executions><execution><id>pack</id><phase>package</phase><goals><goal>single</goal></goals></execution></executions>
+        <executions>
+          <execution>
+            <id>folder</id><phase>package</phase><goals><goal>single</goal></goals>
+            <configuration>
+              <descriptors><descriptor>src/assembly/unpacked.xml</descriptor></descriptors>
+              <finalName>holdfast</finalName>
+              <attach>false</attach>
+            </configuration>
+          </execution>
+          <execution>
+            <id>archive</id><phase>package</phase><goals><goal>single</goal></goals>
+            <configuration>
+              <descriptors><descriptor>src/assembly/packed.xml</descriptor></descriptors>
+              <finalName>holdfast-${project.version}</finalName>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.holdfast</groupId>
     <artifactId>bundles</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>tracker-stateless</artifactId>
   <name>Holdfast: tracker-stateless</name>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.holdfast</groupId>
     <artifactId>itests</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>itest-node</artifactId>
   <name>Holdfast: tests of the packed node</name>

@@ -2,7 +2,7 @@
 set -euo pipefail
 shopt -s expand_aliases
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-dist=$root/distribution/target/holdfast-0.1.0
+dist=$root/distribution/target/holdfast
 work=$(mktemp -d)
 # The real ipfs-cluster-service comes before the distribution's script of that name.
 export PATH=${HOLDFAST_PEERS:-${HOLDFAST_CACHE:-$HOME/.cache/holdfast}/peers}:$dist/bin:$PATH

@@ -7,7 +7,7 @@
   <description>A Holdfast plug-in: a tracker with a setting, and a route.</description>
 
   <properties>
-    <holdfast.version>0.1.0</holdfast.version>
+    <holdfast.version>0.2.0</holdfast.version>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>

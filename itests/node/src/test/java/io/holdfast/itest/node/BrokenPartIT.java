@@ -18,8 +18,8 @@ class BrokenPartIT {
     @Test
     void whatDoesNotStartLeavesTheOldPartServing(@TempDir Path folder) throws Exception {
         Path bundles = Distribution.get().home().resolve("bundles");
-        Path tracker = bundles.resolve("tracker-durable-0.1.0.jar");
-        Path connector = bundles.resolve("ipfs-embedded-0.1.0.jar");
+        Path tracker = bundles.resolve("tracker-durable-0.2.0.jar");
+        Path connector = bundles.resolve("ipfs-embedded-0.2.0.jar");
         try (RunningNode node = Distribution.get().start(folder.resolve("data"))) {
             Path deploy = node.data().resolve("deploy");
             Load load = new Load(node.rest(), 4);

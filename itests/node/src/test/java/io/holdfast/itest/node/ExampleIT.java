@@ -20,7 +20,7 @@ class ExampleIT {
         try (RunningNode node = Distribution.get().start(folder.resolve("data"))) {
             for (String[] example : new String[][] {{"tracker", "example", "tracker-example"}, {"consensus", "serial", "consensus-serial"},
                 {"state", "volatile", "state-volatile"}}) {
-                Path jar = Path.of("..", "examples", example[2], "target", example[2] + "-0.1.0.jar");
+                Path jar = Path.of("..", "examples", example[2], "target", example[2] + "-0.2.0.jar");
                 assertThat(jar).exists();
                 node.deploy(jar, example[2] + ".jar");
                 eventually(example[1] + " is there", BOUND, () -> node.exec("parts"), p -> p.contains(example[2]));

@@ -181,7 +181,7 @@ class SwapIT {
 
     private String deployRival(Subject s, int ranking, int version) throws IOException {
         String name = s.jar + "-rival.jar";
-        Path jar = bundles.resolve(s.jar + "-0.1.0.jar");
+        Path jar = bundles.resolve(s.jar + "-0.2.0.jar");
         BundleCopy.deploy(jar, "rival." + s.jar, s.copied(), ranking, "1.0." + version, node.data().resolve("deploy").resolve(name));
         if (ranking == 0) {
             eventually("the rival is there", BOUND, () -> row(parts(), s).contains("rival"));

@@ -57,7 +57,7 @@ import org.slf4j.LoggerFactory;
         configurationPolicy = ConfigurationPolicy.OPTIONAL,
         property = {Parts.VARIANT + "=embedded", Parts.RESOURCE + "=blocks", "service.ranking:Integer=100"})
 public final class EmbeddedIpfsConnector implements IpfsConnector, MetricSource {
-    static final String VERSION = "holdfast-embedded/0.1.0";
+    static final String VERSION = "holdfast-embedded/0.2.0";
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedIpfsConnector.class);
     /** Bytes of blocks that may wait for the disk. */
     private static final long MAX_WAITING = 64L << 20;
