@@ -10,10 +10,6 @@
   <name>Holdfast: api-proxy</name>
   <description>Api: the RPC interface of kubo, in front of a kubo.</description>
 
-  <properties>
-    <jetty.version>12.0.32</jetty.version>
-  </properties>
-
   <dependencies>
     <dependency><groupId>io.holdfast</groupId><artifactId>model</artifactId></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>spi</artifactId></dependency>

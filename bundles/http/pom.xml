@@ -10,10 +10,6 @@
   <name>Holdfast: http</name>
   <description>The stable front: owns listeners and paths, hands requests to the Api services.</description>
 
-  <properties>
-    <jetty.version>12.0.32</jetty.version>
-  </properties>
-
   <dependencies>
     <dependency><groupId>io.holdfast</groupId><artifactId>model</artifactId></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>spi</artifactId></dependency>

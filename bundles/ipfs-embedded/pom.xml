@@ -21,7 +21,7 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>unixfs</artifactId></dependency>
     <dependency><groupId>jakarta.servlet</groupId><artifactId>jakarta.servlet-api</artifactId><scope>provided</scope></dependency>
-    <dependency><groupId>org.eclipse.jetty.ee10</groupId><artifactId>jetty-ee10-servlet</artifactId><version>12.0.32</version><scope>test</scope></dependency>
+    <dependency><groupId>org.eclipse.jetty.ee10</groupId><artifactId>jetty-ee10-servlet</artifactId><version>${jetty.version}</version><scope>test</scope></dependency>
     <!-- the crash test needs a store that survives -->
     <dependency><groupId>io.holdfast</groupId><artifactId>store-rocksdb</artifactId><version>${project.version}</version><scope>test</scope></dependency>
   </dependencies>
