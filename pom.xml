@@ -31,6 +31,9 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- of the JVMs that run tests: most live for seconds, in which the optimising compiler costs more than it saves -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+    <!-- JUnit tag expressions: a plain build runs the quick tests and a smoke test of the packed node -->
+    <unit.tags>!slow</unit.tags>
+    <integration.tags>smoke</integration.tags>
     <!-- fixed, so that a rebuild gives the same bytes -->
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
 
@@ -183,6 +186,7 @@
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId><version>3.5.3</version>
           <configuration>
+            <groups>${unit.tags}</groups>
             <!-- a test that hangs says which it is -->
             <systemPropertyVariables><junit.jupiter.execution.timeout.testable.method.default>15 m</junit.jupiter.execution.timeout.testable.method.default></systemPropertyVariables>
           </configuration>
@@ -190,6 +194,7 @@
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId><version>3.5.3</version>
           <configuration>
+            <groups>${integration.tags}</groups>
             <systemPropertyVariables><junit.jupiter.execution.timeout.testable.method.default>15 m</junit.jupiter.execution.timeout.testable.method.default></systemPropertyVariables>
           </configuration>
         </plugin>
@@ -249,24 +254,25 @@ Import-Package: !org.jspecify.annotations,*
 
   <profiles>
     <profile>
-      <!-- what a change breaks most often, in a few minutes: no test with the tag "slow", none that kills processes or is on the packed node -->
-      <id>quick</id>
-      <properties>
-        <excludedGroups>slow</excludedGroups>
-        <skipITs>true</skipITs>
-      </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <excludes><exclude>**/*$*</exclude><exclude>**/*CrashTest.java</exclude><exclude>**/*MemoryTest.java</exclude><exclude>**/SuddenEndTest.java</exclude></excludes>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
+      <!-- exactly the tests that a plain build leaves out -->
+      <id>slow</id>
+      <properties><unit.tags>slow</unit.tags><integration.tags>!smoke</integration.tags></properties>
+    </profile>
+    <profile>
+      <!-- as "slow"; the modules add their tests with real peers -->
+      <id>interop</id>
+      <properties><unit.tags>slow</unit.tags><integration.tags>!smoke</integration.tags></properties>
+    </profile>
+    <!-- a test that is named on the command line runs, whatever its tags -->
+    <profile>
+      <id>named-unit-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><unit.tags/></properties>
+    </profile>
+    <profile>
+      <id>named-integration-tests</id>
+      <activation><property><name>it.test</name></property></activation>
+      <properties><integration.tags/></properties>
     </profile>
   </profiles>
 </project>

@@ -26,6 +26,8 @@
     <holdfast.distribution>${project.basedir}/../../distribution/target/holdfast-${project.version}.tar.gz</holdfast.distribution>
     <!-- for nodes and commands that live for seconds -->
     <holdfast.java.opts>-XX:TieredStopAtLevel=1</holdfast.java.opts>
+    <!-- true in the modules that start many nodes -->
+    <holdfast.class.archive>false</holdfast.class.archive>
   </properties>
 
   <build>
@@ -37,6 +39,7 @@
             <systemPropertyVariables>
               <holdfast.distribution>${holdfast.distribution}</holdfast.distribution>
               <holdfast.java.opts>${holdfast.java.opts}</holdfast.java.opts>
+              <holdfast.class.archive>${holdfast.class.archive}</holdfast.class.archive>
             </systemPropertyVariables>
           </configuration>
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>

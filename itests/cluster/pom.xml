@@ -10,6 +10,10 @@
   <name>Holdfast: tests of packed clusters</name>
   <description>Several nodes of the packed distribution on one machine: they join, are killed, removed, and come back.</description>
 
+  <properties>
+    <holdfast.class.archive>true</holdfast.class.archive>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.holdfast</groupId><artifactId>itest-harness</artifactId><scope>test</scope></dependency>
     <!-- for the order of the build only: the tests read its tar.gz -->

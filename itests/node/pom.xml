@@ -10,6 +10,10 @@
   <name>Holdfast: tests of the packed node</name>
   <description>Swaps, crashes and bad input against the packed distribution, as its users run it.</description>
 
+  <properties>
+    <holdfast.class.archive>true</holdfast.class.archive>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.holdfast</groupId><artifactId>itest-harness</artifactId><scope>test</scope></dependency>
     <!-- for the order of the build only: the tests read its tar.gz -->

@@ -21,7 +21,7 @@ public final class ClassArchives {
         this.caches = caches;
     }
 
-    /** One with an archive in it, for all nodes of this JVM that measure; removed at its end. */
+    /** One with an archive in it, for all nodes of this JVM; removed at its end. */
     public static synchronized ClassArchives made() {
         if (made == null) {
             try {
@@ -58,6 +58,15 @@ public final class ClassArchives {
     public void await() {
         Eventually.eventually("a class archive in " + caches, PATIENCE,
                 () -> files().stream().anyMatch(f -> f.toString().endsWith(".jsa.key")));
+    }
+
+    /** The archive that a node has made. */
+    Path archive() {
+        try {
+            return files().stream().filter(f -> f.toString().endsWith(".jsa")).findFirst().orElseThrow();
+        } catch (IOException e) {
+            throw new AssertionError("cannot list " + caches, e);
+        }
     }
 
     /** What there is, archives and others. */

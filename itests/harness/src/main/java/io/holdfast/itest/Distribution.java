@@ -21,6 +21,8 @@ public final class Distribution {
     private static final String PROPERTY = "holdfast.distribution";
     /** Options of each JVM that a test starts from the distribution, unless the test has its own. */
     private static final String JAVA_OPTIONS = System.getProperty("holdfast.java.opts", "");
+    /** Making the archive pays off after about 20 starts. */
+    private static final boolean USES_CLASS_ARCHIVE = Boolean.getBoolean("holdfast.class.archive");
     /** A machine may have to start several at a time. */
     private static final Duration START = Duration.ofMinutes(2);
     private static Distribution shared;
@@ -91,6 +93,9 @@ public final class Distribution {
         command.addAll(Arrays.asList(args));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         environment(builder.environment(), env);
+        if (USES_CLASS_ARCHIVE && !env.containsKey("HOLDFAST_JAVA_OPTS") && this == get()) {
+            builder.environment().put("HOLDFAST_JAVA_OPTS", JAVA_OPTIONS + " -XX:SharedArchiveFile=" + ClassArchives.made().archive());
+        }
         try {
             return new RunningNode(this, data, builder.start());
         } catch (IOException e) {

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * there. The number of rounds for each kind of store is the system property {@code holdfast.crash.rounds}.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class CrashTest {
     private static final int ROUNDS = Integer.getInteger("holdfast.crash.rounds", 4);
     private static final int MOST_ACKNOWLEDGED = 600;

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Kills a process in the middle of its writes, again and again on the same folder: the feed has exactly the changes that the pins have. The
  * number of rounds for each kind of store is {@code holdfast.crash.rounds}.
  */
+@Tag("slow")
 class FeedCrashTest {
     private static final int ROUNDS = Integer.getInteger("holdfast.crash.rounds", 2);
     private static final int MOST_WRITES = 1000;

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Kills a process in the middle of changes of pin requests, again and again on the same folder: acknowledged requests are there, and pins,
  * requests and their indexes agree. The number of rounds for each kind of store is {@code holdfast.crash.rounds}.
  */
+@Tag("slow")
 class RequestCrashTest {
     private static final int ROUNDS = Integer.getInteger("holdfast.crash.rounds", 2);
     private static final int MOST_REQUESTS = 200;

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kill -9 at any moment while pins are written and the State is switched from one store to the other: every acknowledged pin is
  * there afterwards. The rounds follow each other on the same folder, so a later one starts from what the crash before it left.
  */
+@Tag("slow")
 class SwitchCrashTest {
     private static final int ROUNDS = Integer.getInteger("holdfast.crash.rounds", 6);
     private static final long SEED = Long.getLong("holdfast.crash.seed", 20261123);

@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The packed distribution starts and stops, and takes bundles from its deploy folder. One node serves most tests. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("smoke")
 class DistributionIT {
     private static final Duration BOUND = Duration.ofMinutes(1);
     private final Distribution distribution = Distribution.get();
@@ -68,11 +70,13 @@ class DistributionIT {
     @Test
     void aKilledNodeStartsAgain(@TempDir Path killed) throws Exception {
         try (RunningNode other = distribution.start(killed)) {
+            assertThat(other.upload("name=kept", new byte[] {1}).statusCode()).isEqualTo(200);
             other.kill9();
         }
         try (RunningNode other = distribution.start(killed)) {
             assertThat(other.get("/id").statusCode()).isEqualTo(200);
             assertThat(other.exec("lb")).contains("Active");
+            eventually("the pin", BOUND, () -> other.get("/pins").body(), pins -> pins.contains("\"kept\"") && pins.contains("\"pinned\""));
         }
     }
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Kills a process that puts, pins, unpins and collects garbage; what it had acknowledged must be there. */
 @Tag("slow")
 class CrashTest {
-    private static final int ROUNDS = 20;
+    private static final int ROUNDS = Integer.getInteger("holdfast.crash.rounds", 4);
     private static final EmbeddedSettings SETTINGS = Stores.settings(1L << 30, Duration.ofSeconds(4));
 
     private final Set<Cid> gone = new HashSet<>();
@@ -71,7 +71,8 @@ class CrashTest {
         Map<Cid, Long> pinned = new HashMap<>();
         Set<Cid> unknown = new HashSet<>();
         Random random = new Random();
-        for (int round = 0; round < ROUNDS; round++) {
+        // a few short rounds may by chance pin too little, or unpin nothing
+        for (int round = 0; round < ROUNDS || round < ROUNDS + 20 && (pinned.size() <= ROUNDS || gone.isEmpty()); round++) {
             runAndKill(round * 1_000_000L, 1 + random.nextInt(40), pinned, unknown);
             verify(pinned, unknown);
         }

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Writes batches with sync, in a process that is closed or killed now and then, and opens the file as a kill before or within each
  * single write to it, or a power cut there, would have left it: all that was acknowledged must be there, and no half of a batch.
  */
+@Tag("slow")
 class SuddenEndTest {
     private static final int SESSIONS = Integer.getInteger("holdfast.crash.rounds", 2);
     private static final int MOST_BATCHES = 25;

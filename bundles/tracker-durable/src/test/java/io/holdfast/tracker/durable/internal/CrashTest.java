@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * and error that was listed is there. The number of rounds for each kind of store is {@code holdfast.crash.rounds}.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class CrashTest {
     private static final int ROUNDS = Integer.getInteger("holdfast.crash.rounds", 3);
     private static final int MOST_LINES = 3000;

@@ -6,6 +6,7 @@ import java.io.BufferedReader;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * the pinset and every status is right. The number of rounds for each kind of store is {@code holdfast.crash.rounds}.
  */
 @Timeout(1200)
+@Tag("slow")
 class SweepCrashTest {
     private static final int ROUNDS = Integer.getInteger("holdfast.crash.rounds", 3);
     private static final int LONGEST_MS = 400;

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code holdfast.sweep.pins}; the heap is the same for any.
  */
 @Timeout(1200)
+@Tag("slow")
 class SweepMemoryTest {
     private static final int PINS = Integer.getInteger("holdfast.sweep.pins", 1_000_000);
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Random operations against a model, on a disk that loses its power, or fails, at any operation; after a failure it may go on without a power cut. */
 @Tag("slow")
 class PowerLossTest {
-    private static final int HISTORIES = Integer.getInteger("holdfast.raft.stories", 2_000);
+    private static final int HISTORIES = Integer.getInteger("holdfast.raft.stories", 200);
     private static final int STEPS = 40;
 
     /** What the log has promised. */

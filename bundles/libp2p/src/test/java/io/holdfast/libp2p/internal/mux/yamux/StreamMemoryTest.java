@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What streams cost of the memory that a node has for them. */
+@Tag("slow")
 class StreamMemoryTest {
     private static final int MIB = 1 << 20;
 
