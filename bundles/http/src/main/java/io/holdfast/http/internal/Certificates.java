@@ -3,8 +3,8 @@ package io.holdfast.http.internal;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -15,32 +15,37 @@ import org.slf4j.LoggerFactory;
 final class Certificates {
     private static final Logger LOG = LoggerFactory.getLogger(Certificates.class);
 
-    private final Map<Tls, InUse> inUse = new HashMap<>();
+    /** One for each listener, also if they share their files. */
+    private final List<InUse> inUse = new ArrayList<>();
 
     private static final class InUse {
+        private final Tls tls;
         private final SslContextFactory.Server factory;
         private String stamp;
 
-        InUse(SslContextFactory.Server factory, String stamp) {
+        InUse(Tls tls, SslContextFactory.Server factory, String stamp) {
+            this.tls = tls;
             this.factory = factory;
             this.stamp = stamp;
         }
     }
 
-    /** For a new listener. */
+    /** For a new listener, which must start before the next {@link #renew}. */
     SslContextFactory.Server load(Tls tls) throws IOException, GeneralSecurityException {
         String stamp = tls.stamp();
         SslContextFactory.Server factory = tls.load();
-        inUse.put(tls, new InUse(factory, stamp));
+        inUse.add(new InUse(tls, factory, stamp));
         return factory;
     }
 
     /** To be called every now and then. */
     void renew() {
-        inUse.forEach((tls, used) -> {
+        inUse.removeIf(used -> !used.factory.isStarted());
+        inUse.forEach(used -> {
+            Tls tls = used.tls;
             try {
                 String now = tls.stamp();
-                if (used.factory.isStarted() && !now.equals(used.stamp)) {
+                if (!now.equals(used.stamp)) {
                     used.stamp = now;
                     KeyStore store = tls.store();
                     used.factory.reload(factory -> factory.setKeyStore(store));
