@@ -9,7 +9,7 @@ import org.osgi.annotation.versioning.ConsumerType;
 
 /**
  * Decides who may ask the Apis, and from which web pages. The front asks this service before any {@link Api}; where there are several, the
- * one of the highest service ranking decides.
+ * one of the highest service ranking decides. While the Access of an installed bundle is missing, the front answers 503.
  */
 @NullMarked
 @ConsumerType
@@ -21,6 +21,14 @@ public interface Access {
      * @param isOpen whether the Api answers this request to everybody
      */
     Verdict judge(String slot, HttpServletRequest request, boolean isOpen);
+
+    /**
+     * Whether a request that passed {@link #judge} may continue. The front asks a few times a second, on its own thread, and closes the
+     * connection if the answer is false. Override this if credentials can expire or be revoked. Must not block or read the body.
+     */
+    default boolean isStillAllowed(String slot, HttpServletRequest request, boolean isOpen) {
+        return true;
+    }
 
     /** A token that stands for the credentials of this request from now on; empty = it has none, or none are asked for. */
     default Optional<String> token(String slot, HttpServletRequest request) {
