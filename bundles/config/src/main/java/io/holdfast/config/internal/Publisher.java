@@ -16,6 +16,9 @@ import org.osgi.service.cm.ConfigurationAdmin;
 final class Publisher {
     /** Any bundle may read it. */
     private static final String ANY_LOCATION = "?";
+    private static final String LISTENERS = "io.holdfast.listeners";
+    private static final List<String> LISTENER_SECTIONS =
+            List.of(Schema.RESTAPI, Schema.PINSVCAPI, "api.ipfsproxy", "holdfast.http", "observations.metrics");
     private final ConfigurationAdmin admin;
 
     Publisher(ConfigurationAdmin admin) {
@@ -27,18 +30,39 @@ final class Publisher {
         List<String> touched = new ArrayList<>();
         for (Section section : Schema.sections()) {
             Map<String, Object> properties = wanted.getOrDefault(section.pid(), isAlwaysPublished(section) ? Map.of() : null);
-            Configuration old = existing(section.pid());
-            if (properties == null) {
-                if (old != null) {
-                    old.delete();
-                    touched.add(section.pid());
-                }
-            } else if (old == null || !same(old.getProperties(), properties)) {
-                admin.getConfiguration(section.pid(), ANY_LOCATION).update(new Hashtable<>(properties));
+            if (update(section.pid(), properties)) {
                 touched.add(section.pid());
             }
         }
+        update(LISTENERS, listeners(wanted));
         return touched;
+    }
+
+    /** Returns whether the configuration changed. Null deletes it. */
+    private boolean update(String pid, Map<String, Object> properties) throws IOException {
+        Configuration old = existing(pid);
+        if (properties == null) {
+            if (old != null) {
+                old.delete();
+            }
+            return old != null;
+        }
+        boolean differs = old == null || !same(old.getProperties(), properties);
+        if (differs) {
+            admin.getConfiguration(pid, ANY_LOCATION).update(new Hashtable<>(properties));
+        }
+        return differs;
+    }
+
+    /** Combines the sections of all HTTP listeners as {@code <PID>/<key>}, because Config Admin cannot update several PIDs atomically. */
+    private static Map<String, Object> listeners(Map<String, Map<String, Object>> wanted) {
+        Map<String, Object> combined = new HashMap<>();
+        LISTENER_SECTIONS.stream().map(path -> Schema.section(path).pid()).filter(wanted::containsKey).forEach(pid -> {
+            // an empty section switches its listener on, too
+            combined.put(pid + "/present", true);
+            wanted.get(pid).forEach((key, value) -> combined.put(pid + "/" + key, value));
+        });
+        return combined;
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.holdfast.http.internal;
 
 import io.holdfast.model.Multiaddr;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 
 /**
  * Where a listener is to be.
@@ -44,9 +46,17 @@ record Address(String slot, String text, String host, int port, Tls tls) {
         return port == SOCKET ? this : new Address(slot, text, host, port, tls);
     }
 
-    /** Whether both cannot be open at the same time. */
+    /** Whether both cannot be open at the same time. May resolve host names. */
     boolean collidesWith(Address other) {
-        return port != 0 && port == other.port && host.equals(other.host) && !equals(other);
+        if (port == 0 || port != other.port || equals(other)) {
+            return false;
+        }
+        if (port == SOCKET) {
+            return host.equals(other.host);
+        }
+        InetAddress mine = new InetSocketAddress(host, port).getAddress();
+        InetAddress theirs = new InetSocketAddress(other.host, port).getAddress();
+        return mine != null && theirs != null && (mine.equals(theirs) || mine.isAnyLocalAddress() || theirs.isAnyLocalAddress());
     }
 
     private static int port(String key, String text, String port) {

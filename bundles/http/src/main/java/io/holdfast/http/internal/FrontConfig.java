@@ -6,6 +6,10 @@ package io.holdfast.http.internal;
 
     String[] gateway__listen__multiaddress() default {"/ip4/127.0.0.1/tcp/8081"};
 
+    String[] libp2p__listen__multiaddress() default {};
+
+    String[] allowed__hosts() default {};
+
     boolean enable__stats() default false;
 
     String[] prometheus__endpoint() default {"/ip4/127.0.0.1/tcp/8888"};

@@ -1,23 +1,26 @@
 package io.holdfast.http.internal;
 
-import io.holdfast.spi.api.Access;
+import io.holdfast.http.internal.access.ListenerAccess;
+import io.holdfast.http.internal.access.RequestAdmission;
+import io.holdfast.model.ClusterException;
 import io.holdfast.spi.api.Listeners.Listener;
 import io.holdfast.spi.host.Stream;
 import io.holdfast.spi.metric.MetricSink;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
 import org.eclipse.jetty.ee10.servlet.ServletContextHandler;
 import org.eclipse.jetty.ee10.servlet.ServletHolder;
 import org.eclipse.jetty.http.HttpCompliance;
 import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.AbstractConnector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
@@ -44,6 +47,8 @@ final class FrontServer {
     /** For the requests that run when the node stops: the stores need the rest of its 4.5 s. */
     private static final long GRACE_MILLIS = 3000;
     private static final Duration RETIRE = Duration.ofSeconds(5);
+    private static final int REBIND_TRIES = 40;
+    private static final long REBIND_MILLIS = 25;
     private static final Logger LOG = LoggerFactory.getLogger(FrontServer.class);
 
     private final Map<Address, Opened> open = new LinkedHashMap<>();
@@ -52,6 +57,8 @@ final class FrontServer {
     /** Of the REST API, for streams of libp2p hosts. */
     private final StreamConnector tunnel;
     private Opened tunnelled;
+    private ListenerPlan plan = ListenerPlan.NONE;
+    private final RequestAdmission admission;
     private final Certificates certificates = new Certificates();
     private final Server server;
     private final Connectors connectors;
@@ -59,12 +66,18 @@ final class FrontServer {
 
     /** A listener, with the settings that it follows. */
     private record Opened(AbstractConnector connector, HeaderDeadline deadline, FrontSettings settings) {
+        Opened with(FrontSettings changed) {
+            tune(connector, changed);
+            return new Opened(connector, deadline, changed);
+        }
+
         void sweep(long now) {
             deadline.sweep(settings.readHeaderTimeout().toNanos(), settings.readTimeout().toNanos(), now);
         }
     }
 
-    FrontServer(ApiPaths apis, Supplier<Access> access, List<String> slots) {
+    FrontServer(ApiPaths apis, RequestAdmission admission, List<String> slots) {
+        this.admission = admission;
         QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 4);
         threads.setName("http");
         server = new Server(threads);
@@ -75,7 +88,7 @@ final class FrontServer {
         for (String slot : slots) {
             Requests counted = new Requests(slot);
             requests.add(counted);
-            contexts.addHandler(context(slot, new FrontServlet(slot, apis, access, counted, clients)));
+            contexts.addHandler(context(slot, new FrontServlet(slot, apis, admission, counted, clients)));
         }
         server.setHandler(contexts);
         tunnel = new StreamConnector(server, new HttpConnectionFactory(http(false)));
@@ -137,59 +150,140 @@ final class FrontServer {
     }
 
     /**
-     * Opens what is wanted and not open yet, then closes what is no longer wanted. While a wanted address of a slot cannot be
-     * opened, the slot's old ones stay.
+     * Binds the new addresses of a plan and releases them again. Skips an address that a running listener would have to give up first.
      *
-     * @return the addresses that could not be opened, each with the reason
+     * @throws IllegalArgumentException names the address that cannot be bound
      */
-    Map<Address, String> apply(Collection<FrontSettings> all) {
-        Map<Address, FrontSettings> wanted = new LinkedHashMap<>();
-        all.forEach(settings -> settings.addresses().forEach(address -> wanted.put(address, settings)));
+    void rehearse(ListenerPlan next) {
+        Map<Address, FrontSettings> added = added(next);
+        added.keySet().removeIf(address -> !inTheWayOf(address).isEmpty());
+        bindAll(added).values().forEach(bound -> dispose(bound.connector));
+    }
+
+    /**
+     * Switches to another plan if all its new addresses can be bound. Call {@link #openMissing} afterwards, also after a failure.
+     *
+     * @throws IllegalArgumentException names the address that cannot be bound; the old plan stays
+     */
+    void change(ListenerPlan next, ListenerAccess access) {
+        Map<Address, Opened> bound = bindAll(added(next));
+        adopt(next, access);
+        bound.forEach(this::serve);
+    }
+
+    /** Closes the listeners that a plan does not name, and only then replaces the rules. Opens no address. */
+    void adopt(ListenerPlan next, ListenerAccess access) {
+        Map<Address, FrontSettings> wanted = next.addresses();
+        open.keySet().stream().filter(address -> !wanted.containsKey(address)).toList().forEach(a -> retire(open.remove(a).connector));
+        // The lock keeps new streams out until the plan and the rules agree.
+        synchronized (tunnel) {
+            if (!next.listens(REST)) {
+                admission.disable(tunnel);
+            }
+            if (plan.hasOwnHost() && !next.hasOwnHost()) {
+                tunnel.getConnectedEndPoints().forEach(EndPoint::close);
+            }
+            next.registerRules(access);
+            plan = next;
+        }
         wanted.forEach((address, settings) -> {
+            open.computeIfPresent(address, (same, opened) -> opened.with(settings));
             if (address.slot().equals(REST)) {
-                tune(tunnel, settings);
-                tunnelled = new Opened(tunnel, tunnelled.deadline, settings);
+                tunnelled = tunnelled.with(settings);
+                admission.enable(tunnel);
             }
         });
+    }
+
+    /** Opens the addresses of the plan that are not open yet. Returns those that fail, each with the reason. */
+    Map<Address, String> openMissing() {
         Map<Address, String> failed = new LinkedHashMap<>();
-        wanted.forEach((address, settings) -> {
-            Opened opened = open.get(address);
-            if (opened != null) {
-                tune(opened.connector, settings);
-                open.put(address, new Opened(opened.connector, opened.deadline, settings));
-                return;
-            }
+        plan.addresses().forEach((address, settings) -> {
             try {
-                makeRoom(address);
-                open.put(address, open(address, settings));
-                LOG.info("{} listening on {}", title(address.slot()), Connectors.url(open.get(address).connector));
+                if (!open.containsKey(address)) {
+                    serve(address, open(address, settings));
+                }
             } catch (Exception e) {
                 failed.put(address, reason(e));
             }
         });
-        for (Address address : List.copyOf(open.keySet())) {
-            boolean slotWaits = failed.keySet().stream().anyMatch(f -> f.slot().equals(address.slot()));
-            if (!wanted.containsKey(address) && !slotWaits) {
-                retire(open.remove(address).connector);
-            }
-        }
         return failed;
     }
 
-    /** Gives up what has the same port in another way: with or without TLS, or for another slot. */
-    private void makeRoom(Address wanted) {
-        for (Address address : List.copyOf(open.keySet())) {
-            if (address.collidesWith(wanted)) {
-                retire(open.remove(address).connector);
+    /** The addresses that a change must bind. One that has been busy since the start is left out: it must not block a new password. */
+    private Map<Address, FrontSettings> added(ListenerPlan next) {
+        List<Address> busy = plan.addresses().keySet().stream().filter(a -> !open.containsKey(a)).map(a -> a.with(null)).toList();
+        Map<Address, FrontSettings> wanted = next.addresses();
+        wanted.keySet().removeIf(address -> busy.contains(address.with(null)));
+        List<Address> all = List.copyOf(wanted.keySet());
+        wanted.keySet().removeAll(open.keySet());
+        for (Address address : wanted.keySet()) {
+            all.stream().filter(address::collidesWith).findFirst().ifPresent(other -> {
+                throw new IllegalArgumentException("found " + address.text() + " for the " + title(address.slot()) + " and " + other.text()
+                        + " for the " + title(other.slot()) + ", expected addresses that do not overlap");
+            });
+        }
+        return wanted;
+    }
+
+    private List<Address> inTheWayOf(Address wanted) {
+        return open.keySet().stream().filter(wanted::collidesWith).toList();
+    }
+
+    /** Binds all addresses or none. Those that displace a running listener come last. */
+    private Map<Address, Opened> bindAll(Map<Address, FrontSettings> addresses) {
+        Map<Address, Opened> bound = new LinkedHashMap<>();
+        for (Address address : addresses.keySet().stream().sorted(Comparator.comparing(a -> inTheWayOf(a).size())).toList()) {
+            try {
+                inTheWayOf(address).forEach(this::release);
+                bound.put(address, openWhenFree(address, addresses.get(address)));
+            } catch (Exception e) {
+                bound.values().forEach(opened -> dispose(opened.connector));
+                throw new IllegalArgumentException(
+                        "the " + title(address.slot()) + " cannot listen on " + address.text() + ": " + reason(e), e);
+            }
+        }
+        return bound;
+    }
+
+    private void release(Address address) {
+        AbstractConnector connector = open.remove(address).connector;
+        retire(connector);
+        if (address.port() == Address.SOCKET) {
+            // a Unix socket keeps its file until it stops
+            retiring.remove(connector);
+            dispose(connector);
+        }
+    }
+
+    /** A port that we have just closed stays bound until its accepting thread wakes up. */
+    private Opened openWhenFree(Address address, FrontSettings settings) throws Exception {
+        for (int tries = retiring.isEmpty() ? 1 : REBIND_TRIES;; tries--) {
+            try {
+                return open(address, settings);
+            } catch (IOException e) {
+                if (tries == 1) {
+                    throw e;
+                }
+                Thread.sleep(REBIND_MILLIS);
             }
         }
     }
 
+    private void serve(Address address, Opened opened) {
+        open.put(address, opened);
+        admission.enable(opened.connector);
+        opened.connector.setAccepting(true);
+        LOG.info("{} listening on {}", title(address.slot()), Connectors.url(opened.connector));
+    }
+
+    /** Binds an address. Its clients wait in the backlog until {@link #serve}. */
     private Opened open(Address address, FrontSettings s) throws Exception {
         HttpConnectionFactory factory = new HttpConnectionFactory(http(address.tls() != null));
         factory.setInputBufferSize(INPUT_BUFFER);
         AbstractConnector connector = connectors.of(address, factory);
         connector.setName(address.slot());
+        connector.setAccepting(false);
         HeaderDeadline deadline = new HeaderDeadline();
         connector.addBean(deadline, false);
         tune(connector, s);
@@ -227,14 +321,23 @@ final class FrontServer {
         return tunnel.accept(stream);
     }
 
+    /** As {@link #accept}, if the plan names the REST API's own host. That host starts and stops independently of the rules. Any thread. */
+    CompletionStage<Void> acceptFromOwnHost(Stream stream) {
+        synchronized (tunnel) {
+            return plan.hasOwnHost() ? accept(stream)
+                    : CompletableFuture.failedFuture(new ClusterException.Refused("the REST API has no libp2p host of its own"));
+        }
+    }
+
     private static void tune(AbstractConnector connector, FrontSettings s) {
         long idle = s.idleTimeout().toMillis();
         connector.setIdleTimeout(idle == 0 ? -1 : idle);
         connector.getConnectionFactory(HttpConnectionFactory.class).getHttpConfiguration().setRequestHeaderSize(s.maxHeaderBytes() + HEADER_SLOP);
     }
 
-    /** Takes no more connections, lets the requests that run end, closes idle connections. */
+    /** Takes no more connections or requests, lets the requests that run end, closes idle connections. */
     private void retire(AbstractConnector connector) {
+        admission.disable(connector);
         LOG.info("{} no longer listening on {}", title(connector.getName()), Connectors.url(connector));
         Connectors.refuse(connector);
         connector.shutdown();
@@ -245,6 +348,7 @@ final class FrontServer {
     void tick() {
         long now = System.nanoTime();
         open.values().forEach(o -> o.sweep(now));
+        admission.sweep();
         tunnelled.sweep(now);
         clients.sweep();
         retiring.entrySet().removeIf(e -> {

@@ -1,7 +1,7 @@
 package io.holdfast.http.internal;
 
+import io.holdfast.http.internal.access.RequestAdmission;
 import io.holdfast.model.ClusterException;
-import io.holdfast.spi.api.Access;
 import io.holdfast.spi.api.Access.Verdict;
 import io.holdfast.spi.api.Api;
 import io.holdfast.spi.api.Unfinished;
@@ -12,13 +12,11 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.io.EndPoint;
 import org.slf4j.Logger;
@@ -30,20 +28,18 @@ import org.slf4j.LoggerFactory;
  */
 final class FrontServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
-    private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
     private static final Logger LOG = LoggerFactory.getLogger(FrontServlet.class);
 
     private final transient ApiPaths apis;
-    private final transient Supplier<Access> access;
+    private final transient RequestAdmission admission;
     private final transient Requests requests;
     private final transient WatchedClients clients;
     private final String slot;
 
-    /** @param access null = there is none now */
-    FrontServlet(String slot, ApiPaths apis, Supplier<Access> access, Requests requests, WatchedClients clients) {
+    FrontServlet(String slot, ApiPaths apis, RequestAdmission admission, Requests requests, WatchedClients clients) {
         this.slot = slot;
         this.apis = apis;
-        this.access = access;
+        this.admission = admission;
         this.requests = requests;
         this.clients = clients;
     }
@@ -65,6 +61,7 @@ final class FrontServlet extends HttpServlet {
         HttpServletRequest from = new RelayedRequest(request, () -> clients.watch(connection));
         HttpServletResponse to = new RelayedResponse(response);
         answer(apis.of(slot, request.getRequestURI()), api -> handle(api, from, to), from, to, error -> {
+            admission.ended(from);
             if (error != null) {
                 fail(request, response, unwrap(error));
             }
@@ -75,11 +72,7 @@ final class FrontServlet extends HttpServlet {
     }
 
     private CompletionStage<Void> handle(Api api, HttpServletRequest request, HttpServletResponse response) {
-        Access judge = access.get();
-        if (judge == null) {
-            throw new ClusterException.NotReady("nobody says who may ask", RETRY_AFTER);
-        }
-        Verdict verdict = judge.judge(slot, request, api.isOpen(request));
+        Verdict verdict = admission.judge(slot, request, api.isOpen(request));
         verdict.headers().forEach(h -> response.addHeader(h.name(), h.value()));
         return verdict.passes() ? api.handle(request, response) : api.refuse(request, response, verdict.status(), verdict.reason());
     }

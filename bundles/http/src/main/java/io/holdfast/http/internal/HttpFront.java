@@ -1,5 +1,8 @@
 package io.holdfast.http.internal;
 
+import io.holdfast.http.internal.access.AccessSelector;
+import io.holdfast.http.internal.access.ListenerAccess;
+import io.holdfast.http.internal.access.RequestAdmission;
 import io.holdfast.model.ClusterException;
 import io.holdfast.spi.api.Access;
 import io.holdfast.spi.api.Api;
@@ -7,13 +10,14 @@ import io.holdfast.spi.api.Listeners;
 import io.holdfast.spi.host.Stream;
 import io.holdfast.spi.metric.MetricSink;
 import io.holdfast.spi.metric.MetricSource;
+import io.holdfast.spi.node.ConfigurationCheck;
 import io.holdfast.spi.node.Node;
 import io.holdfast.spi.part.Parts;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,16 +28,17 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.ConfigurationPolicy;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Modified;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,18 +46,15 @@ import org.slf4j.LoggerFactory;
  * The stable front: keeps the listeners as the configuration says, whatever becomes of the Apis behind them. Everything happens on
  * one thread of its own, so that activation does not wait for sockets.
  */
-@Component(service = {Listeners.class, MetricSource.class, HttpFront.class}, immediate = true,
-        configurationPid = {HttpFront.REST, HttpFront.GATEWAY, HttpFront.METRICS})
-public final class HttpFront implements Listeners, MetricSource {
-    static final String REST = "io.holdfast.api.restapi";
-    static final String GATEWAY = "io.holdfast.http";
-    static final String METRICS = "io.holdfast.observations.metrics";
-    static final List<String> PIDS = List.of(REST, GATEWAY, METRICS);
+@Component(service = {Listeners.class, MetricSource.class, ConfigurationCheck.class, HttpFront.class}, immediate = true,
+        configurationPid = ListenerSections.COMBINED, configurationPolicy = ConfigurationPolicy.REQUIRE)
+public final class HttpFront implements Listeners, MetricSource, ConfigurationCheck {
     private static final Logger LOG = LoggerFactory.getLogger(HttpFront.class);
     /** So often a REST API that was never there is tried, which takes ten seconds: the last process may not have ended yet. */
     private static final int FIRST_TRIES = 5;
     private static final String REST_SLOT = "rest";
-    private static final String OWN = "";
+    private static final String UNCHANGED = "all listeners and their passwords stay as they were: {}";
+    private static final long CHECK_SECONDS = 10;
     private static final long PATH_SECONDS = 10;
     private static final long TICK_MILLIS = 250;
     private static final long RETRY_TICKS = 8;
@@ -65,45 +67,50 @@ public final class HttpFront implements Listeners, MetricSource {
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(r -> new Thread(r, "http-front"));
     private final Set<String> complained = new HashSet<>();
-    /** By their configuration's PID; {@link #OWN} for this component's own. */
-    private final Map<String, FrontSettings> settings = new LinkedHashMap<>();
     private final ApiPaths apis;
-    private volatile Access access;
+    private final ListenerAccess rules;
+    private final RequestAdmission admission;
+    private ListenerPlan plan;
     private boolean incomplete;
     private long ticks;
     private int firstTries = FIRST_TRIES;
     private volatile List<Listener> listeners = List.of();
 
     @Activate
-    public HttpFront(BundleContext context, @Reference Parts parts, @Reference Node node, FrontConfig config) {
-        this(parts, node.data(), new FailedStart(context, node), config);
+    public HttpFront(BundleContext context, @Reference Parts parts, @Reference Node node, @Reference ListenerAccess rules,
+            @Reference AccessSelector access, Map<String, Object> config) {
+        this(parts, node.data(), config, rules, access, new FailedStart(context, node));
     }
 
-    private HttpFront(Parts parts, Path folder, FailedStart failedStart, FrontConfig config) {
-        this(parts, folder, settings(config, folder, failedStart), null, failedStart::end);
+    private HttpFront(Parts parts, Path folder, Map<String, Object> config, ListenerAccess rules, AccessSelector access,
+            FailedStart failedStart) {
+        this(parts, folder, firstPlan(config, folder, failedStart), rules, access::selected, failedStart::end);
     }
 
-    private static FrontSettings settings(FrontConfig config, Path folder, FailedStart failedStart) {
+    private static ListenerPlan firstPlan(Map<String, Object> config, Path folder, FailedStart failedStart) {
         try {
-            return FrontSettings.of(config, folder);
+            return ListenerPlan.of(ListenerSections.split(config), folder, e -> LOG.error("a listener stays closed: {}", e.getMessage()));
         } catch (IllegalArgumentException e) {
             failedStart.end(e.getMessage());
-            return FrontSettings.NONE;
+            return ListenerPlan.NONE;
         }
     }
 
     /**
      * @param folder      what relative paths in the configuration are relative to
-     * @param access      who may ask; null = that is still to come
+     * @param rules       gets the rules of each plan
+     * @param access      gives the service that judges requests: {@code rules}, a plug-in's, or none
      * @param failedStart is told why, if the REST API cannot be opened at first
      */
-    HttpFront(Parts parts, Path folder, FrontSettings settings, Access access, Consumer<String> failedStart) {
-        this.access = access;
+    HttpFront(Parts parts, Path folder, ListenerPlan plan, ListenerAccess rules, Supplier<Optional<Access>> access,
+            Consumer<String> failedStart) {
         this.failedStart = failedStart;
         this.folder = folder;
-        this.settings.put(OWN, settings);
+        this.plan = plan;
+        this.rules = rules;
+        this.admission = new RequestAdmission(access);
         this.apis = new ApiPaths(parts);
-        this.server = new FrontServer(apis, () -> this.access, List.of(REST_SLOT, "pinsvc", "proxy", "gateway", "metrics"));
+        this.server = new FrontServer(apis, admission, ListenerPlan.SLOTS);
     }
 
     @Activate
@@ -111,6 +118,7 @@ public final class HttpFront implements Listeners, MetricSource {
         thread.execute(() -> {
             try {
                 server.start();
+                server.adopt(plan, rules);
                 open();
                 thread.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
             } catch (Exception e) {
@@ -119,37 +127,42 @@ public final class HttpFront implements Listeners, MetricSource {
         });
     }
 
-    @Modified
-    public void modified(FrontConfig config) {
+    /** Also tries the new addresses, so a port in use stops a change before any component gets it. */
+    @Override
+    public void check(Map<String, Map<String, Object>> configuration) {
+        ListenerPlan next = new ListenerCheck(folder).checkedPlan(configuration);
         try {
-            change(FrontSettings.of(config, folder));
-        } catch (IllegalArgumentException e) {
-            LOG.error("listeners stay as they were: {}", e.getMessage());
+            thread.submit(() -> server.rehearse(next)).get(CHECK_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            throw new IllegalArgumentException(e.getCause().getMessage(), e);
+        } catch (TimeoutException | RejectedExecutionException e) {
+            LOG.debug("the front is busy or stopped, and has not tried the new addresses", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    void change(FrontSettings changed) {
-        listen(OWN, changed);
+    @Modified
+    public void modified(Map<String, Object> config) {
+        try {
+            change(ListenerPlan.of(ListenerSections.split(config), folder));
+        } catch (IllegalArgumentException e) {
+            LOG.error(UNCHANGED, e.getMessage());
+        }
     }
 
-    /** Opens the listeners of another section of the configuration, and closes those that it no longer names. */
-    void listen(String section, FrontSettings changed) {
+    /** Applies a plan to all listeners, or to none. */
+    void change(ListenerPlan next) {
         thread.execute(() -> {
-            settings.put(section, changed);
+            try {
+                server.change(next, rules);
+                plan = next;
+            } catch (IllegalArgumentException e) {
+                LOG.error(UNCHANGED, e.getMessage());
+            }
             complained.clear();
             open();
         });
-    }
-
-    @Reference(policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
-    void addAccess(Access added) {
-        access = added;
-    }
-
-    void removeAccess(Access removed) {
-        if (access == removed) {
-            access = null;
-        }
     }
 
     /** Only its properties count here: who serves is obtained by the parts. */
@@ -191,6 +204,8 @@ public final class HttpFront implements Listeners, MetricSource {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        // The next front will replace the rules, even if this server has not stopped.
+        admission.disableAll();
         thread.shutdownNow();
     }
 
@@ -198,6 +213,11 @@ public final class HttpFront implements Listeners, MetricSource {
     CompletionStage<Void> accept(Stream stream) {
         boolean hasRest = listeners.stream().anyMatch(l -> l.slot().equals(REST_SLOT));
         return hasRest ? server.accept(stream) : CompletableFuture.failedFuture(new ClusterException.Refused("there is no REST API"));
+    }
+
+    /** Answers REST requests on a stream of the REST API's own host. Fails when the configuration names no such host. */
+    CompletionStage<Void> acceptFromOwnHost(Stream stream) {
+        return server.acceptFromOwnHost(stream);
     }
 
     @Override
@@ -211,7 +231,7 @@ public final class HttpFront implements Listeners, MetricSource {
     }
 
     private void open() {
-        Map<Address, String> failed = server.apply(settings.values());
+        Map<Address, String> failed = server.openMissing();
         incomplete = !failed.isEmpty();
         failed.forEach((address, reason) -> {
             // once per reason, not once per retry
@@ -221,16 +241,12 @@ public final class HttpFront implements Listeners, MetricSource {
             }
         });
         listeners = server.listeners();
-        boolean hasRest = !wantsRest() || listeners.stream().anyMatch(l -> l.slot().equals(REST_SLOT));
+        boolean hasRest = !plan.listens(REST_SLOT) || listeners.stream().anyMatch(l -> l.slot().equals(REST_SLOT));
         if (hasRest) {
             firstTries = 0;
         } else if (firstTries > 0 && --firstTries == 0) {
             failedStart.accept("the REST API cannot listen on any address of api.restapi.http_listen_multiaddress");
         }
-    }
-
-    private boolean wantsRest() {
-        return settings.get(OWN).addresses().stream().anyMatch(a -> a.slot().equals(REST_SLOT));
     }
 
     private void tick() {

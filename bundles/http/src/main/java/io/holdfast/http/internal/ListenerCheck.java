@@ -1,28 +1,18 @@
 package io.holdfast.http.internal;
 
 import io.holdfast.spi.node.ConfigurationCheck;
-import io.holdfast.spi.node.Node;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
 
-/** Tells in advance whether the listeners could be as a configuration says. */
+/** Checks the values and files of all listeners. It binds no address, so {@code holdfast check} can use it beside a running node. */
 @NullMarked
-@Component
 public final class ListenerCheck implements ConfigurationCheck {
-    private final Path folder;
+    private static final Map<String, String> LOG_KEYS =
+            Map.of(ListenerSections.REST, "http_log_file", ListenerSections.PINSVC, "http_log_file", ListenerSections.PROXY, "log_file");
 
-    @Activate
-    public ListenerCheck(@Reference Node node) {
-        this(node.data());
-    }
+    private final Path folder;
 
     /** @param folder what relative paths in the configuration are relative to */
     public ListenerCheck(Path folder) {
@@ -31,23 +21,24 @@ public final class ListenerCheck implements ConfigurationCheck {
 
     @Override
     public void check(Map<String, Map<String, Object>> configuration) {
-        Map<String, Object> properties = new HashMap<>();
-        for (String pid : HttpFront.PIDS) {
-            properties.putAll(configuration.getOrDefault(pid, Map.of()));
-        }
-        FrontSettings.of((FrontConfig) Proxy.newProxyInstance(FrontConfig.class.getClassLoader(), new Class<?>[] {FrontConfig.class},
-                (proxy, method, args) -> value(method, properties)), folder);
+        checkedPlan(configuration);
     }
 
-    /** As Declarative Services converts it. */
-    private static @Nullable Object value(Method key, Map<String, Object> properties) {
-        Object value = properties.get(key.getName().replace("__", "_"));
-        if (value == null) {
-            return key.getDefaultValue();
+    ListenerPlan checkedPlan(Map<String, Map<String, Object>> configuration) {
+        LOG_KEYS.forEach((pid, key) -> {
+            if (configuration.getOrDefault(pid, Map.of()).get(key) instanceof String file && !file.isEmpty() && !isWritable(file)) {
+                throw new IllegalArgumentException(key + ": found '" + file + "', expected a file that the node can write");
+            }
+        });
+        return ListenerPlan.of(new ListenerSections(configuration), folder);
+    }
+
+    private boolean isWritable(String name) {
+        Path file = folder.resolve(name).toAbsolutePath();
+        if (Files.exists(file)) {
+            return Files.isWritable(file) && !Files.isDirectory(file);
         }
-        if (key.getReturnType() == String[].class) {
-            return value instanceof String text ? new String[] {text} : value;
-        }
-        return value instanceof Long number ? (Object) number.intValue() : value;
+        Path parent = file.getParent();
+        return parent != null && Files.isDirectory(parent) && Files.isWritable(parent);
     }
 }

@@ -24,6 +24,6 @@ public final class OwnHostTunnel implements ProtocolHandler {
 
     @Override
     public CompletionStage<Void> handle(Stream stream) {
-        return front.accept(stream);
+        return front.acceptFromOwnHost(stream);
     }
 }

@@ -2,13 +2,10 @@ package io.holdfast.http.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.http.internal.access.ListenerAccess;
 import io.holdfast.spi.api.Api;
 import io.holdfast.testkit.api.RawHttp;
 import io.holdfast.testkit.parts.TestParts;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +22,9 @@ import org.junit.jupiter.api.Test;
 class FrontStopTest {
     private static final int CLIENTS = 16;
     private final TestParts parts = new TestParts();
-    private final HttpFront front = new HttpFront(parts, Path.of("."),
+    private final HttpFront front = TestFront.open(parts,
             new FrontSettings(List.of(Address.parse("rest", "test", "/ip4/127.0.0.1/tcp/0")), Duration.ZERO, Duration.ofSeconds(5),
-                    Duration.ofMinutes(2), 4096), new ListenerAccess(Clock.systemUTC()), why -> { });
+                    Duration.ofMinutes(2), 4096), why -> { });
 
     @RepeatedTest(10)
     void whatTheApiHasTakenInIsAnswered() throws Exception {

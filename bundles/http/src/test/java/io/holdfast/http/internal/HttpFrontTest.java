@@ -2,15 +2,12 @@ package io.holdfast.http.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.http.internal.access.ListenerAccess;
 import io.holdfast.spi.api.Api;
 import io.holdfast.spi.api.Listeners.Listener;
 import io.holdfast.testkit.api.RawHttp;
 import io.holdfast.testkit.parts.TestParts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -167,7 +164,7 @@ class HttpFrontTest {
         try (RawHttp kept = RawHttp.to(gateway)) {
             kept.send("GET /1 HTTP/1.1\r\nHost: x\r\n\r\n").answer();
             FrontSettings moved = settings("rest:" + free(), "gateway:0");
-            front.change(moved);
+            front.change(TestFront.openPlan(moved));
             until(() -> front.listeners().size() == 2 && !address("rest").equals(before));
             assertThat(kept.send("GET /2 HTTP/1.1\r\nHost: x\r\n\r\n").answer().status()).isEqualTo(200);
             assertThat(address("gateway")).isEqualTo(gateway);
@@ -189,7 +186,7 @@ class HttpFrontTest {
         try (RawHttp http = RawHttp.to(address("rest")).send("GET /id HTTP/1.1\r\nHost: x\r\n\r\n")) {
             inside.join();
             String before = address("rest");
-            front.change(settings("rest:" + free()));
+            front.change(TestFront.openPlan(settings("rest:" + free())));
             until(() -> !address("rest").equals(before));
             go.complete(null);
             assertThat(http.answer().status()).isEqualTo(200);
@@ -200,7 +197,7 @@ class HttpFrontTest {
     void a_port_in_use_is_retried_and_the_rest_works() throws Exception {
         serve("rest", "gateway");
         try (ServerSocket busy = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            front = new HttpFront(parts, Path.of("."), settings("rest:" + busy.getLocalPort(), "gateway:0"), new ListenerAccess(Clock.systemUTC()), ends::add);
+            front = TestFront.open(parts, settings("rest:" + busy.getLocalPort(), "gateway:0"), ends::add);
             front.start();
             until(() -> front.listeners().size() == 1);
             assertThat(front.listeners().get(0).slot()).isEqualTo("gateway");
@@ -214,7 +211,7 @@ class HttpFrontTest {
     @Tag("slow")
     void a_node_whose_rest_api_never_opens_does_not_start() throws Exception {
         try (ServerSocket busy = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            front = new HttpFront(parts, Path.of("."), settings("rest:" + busy.getLocalPort(), "gateway:0"), new ListenerAccess(Clock.systemUTC()), ends::add);
+            front = TestFront.open(parts, settings("rest:" + busy.getLocalPort(), "gateway:0"), ends::add);
             front.start();
             until(() -> !ends.isEmpty());
             assertThat(ends).containsExactly("the REST API cannot listen on any address of api.restapi.http_listen_multiaddress");
@@ -249,8 +246,7 @@ class HttpFrontTest {
     }
 
     private void start(FrontSettings settings) {
-        front = new HttpFront(parts, Path.of("."), settings, null, ends::add);
-        front.addAccess(new ListenerAccess(Clock.systemUTC()));
+        front = TestFront.open(parts, settings, ends::add);
         front.start();
         until(() -> front.listeners().size() == settings.addresses().size());
     }

@@ -16,10 +16,10 @@ class ListenerCheckTest {
     @Test
     void takesWhatTheListenersTake() {
         assertThatCode(() -> new ListenerCheck(folder).check(Map.of(
-                HttpFront.REST,
+                ListenerSections.REST,
                 Map.of("http_listen_multiaddress", new String[] {"/ip4/127.0.0.1/tcp/9094"}, "max_header_bytes", 8192L, "read_timeout",
                         "1s"),
-                HttpFront.METRICS, Map.of("enable_stats", true, "prometheus_endpoint", "/ip4/127.0.0.1/tcp/8888"))))
+                ListenerSections.METRICS, Map.of("enable_stats", true, "prometheus_endpoint", "/ip4/127.0.0.1/tcp/8888"))))
                 .doesNotThrowAnyException();
     }
 
@@ -32,8 +32,9 @@ class ListenerCheckTest {
     void refusesAKeyThatCannotBeRead() throws Exception {
         Files.writeString(folder.resolve("cert.pem"), "no certificate");
         Files.writeString(folder.resolve("key.pem"), "no key");
-        Map<String, Map<String, Object>> changed = Map.of(HttpFront.REST, Map.of("ssl_cert_file", "cert.pem", "ssl_key_file", "key.pem",
-                "basic_auth_credentials", new String[] {"anna:secret"}));
+        Map<String, Map<String, Object>> changed =
+                Map.of(ListenerSections.REST, Map.of("ssl_cert_file", "cert.pem", "ssl_key_file", "key.pem",
+                        "basic_auth_credentials", new String[] {"anna:secret"}));
         assertThatThrownBy(() -> new ListenerCheck(folder).check(changed)).isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("pem");
     }

@@ -2,7 +2,6 @@ package io.holdfast.http.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.http.internal.access.ListenerAccess;
 import io.holdfast.spi.api.Api;
 import io.holdfast.spi.host.ProtocolHandler;
 import io.holdfast.spi.host.Stream;
@@ -23,7 +22,6 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -61,7 +59,7 @@ class OtherWaysInTest {
         });
         FrontSettings settings =
                 new FrontSettings(List.of(Address.parse("rest", "test", "/unix" + socket)), Duration.ZERO, LIMIT, LIMIT, 4096);
-        front = new HttpFront(parts, folder, settings, new ListenerAccess(Clock.systemUTC()), why -> {});
+        front = TestFront.open(parts, settings, why -> {});
         front.start();
         for (long end = System.nanoTime() + LIMIT.toNanos(); front.listeners().isEmpty(); Thread.onSpinWait()) {
             assertThat(System.nanoTime()).isLessThan(end);
@@ -130,8 +128,8 @@ class OtherWaysInTest {
 
     @Test
     void aStreamHasAsLongForItsHeadAsASocket() throws Exception {
-        front.change(new FrontSettings(List.of(Address.parse("rest", "test", "/unix" + socket)), Duration.ZERO, Duration.ofMillis(100),
-                LIMIT, 4096));
+        front.change(TestFront.openPlan(new FrontSettings(List.of(Address.parse("rest", "test", "/unix" + socket)), Duration.ZERO,
+                Duration.ofMillis(100), LIMIT, 4096)));
         Stream stream = stream();
         stream.write(ByteBuffer.wrap(REQUEST, 0, 10)).toCompletableFuture().get();
         assertThat(read(stream).hasRemaining()).isFalse();

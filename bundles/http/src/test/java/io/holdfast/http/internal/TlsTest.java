@@ -3,7 +3,6 @@ package io.holdfast.http.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.http.internal.access.ListenerAccess;
 import io.holdfast.spi.api.Api;
 import io.holdfast.testkit.parts.TestParts;
 import java.io.InputStream;
@@ -19,7 +18,6 @@ import java.nio.file.StandardCopyOption;
 import java.security.Key;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
@@ -51,7 +49,7 @@ class TlsTest {
         FrontSettings settings = FrontSettings.of(FrontSettingsTest.config(Map.of("ssl__cert__file", "cert.pem", "ssl__key__file", "key.pem",
                 "http__listen__multiaddress", new String[] {"/ip4/127.0.0.1/tcp/0"}, "gateway__listen__multiaddress", new String[] {"/ip4/127.0.0.1/tcp/0"})),
                 folder);
-        HttpFront front = new HttpFront(parts, folder, settings, new ListenerAccess(Clock.systemUTC()), why -> { });
+        HttpFront front = TestFront.open(parts, settings, why -> { });
         front.start();
         try {
             long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();

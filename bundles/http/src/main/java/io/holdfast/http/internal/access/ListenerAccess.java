@@ -12,52 +12,54 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Modified;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Passwords and web pages, as the configuration of each listener names them. A listener without such settings lets everybody in. */
+/**
+ * Checks passwords, web sites and host names by the rules of each slot. A slot without rules denies every request. The ranking is below
+ * the default, so a plug-in's Access decides whichever starts first.
+ */
 @NullMarked
-@Component(service = {Access.class, ListenerAccess.class}, immediate = true,
-        configurationPid = {"io.holdfast.api.restapi", "io.holdfast.http"})
+@Component(service = {Access.class, ListenerAccess.class}, immediate = true, property = "service.ranking:Integer=-1")
 public final class ListenerAccess implements Access {
-    private static final Logger LOG = LoggerFactory.getLogger(ListenerAccess.class);
     private static final Verdict PASSES = new Verdict(0, "", List.of());
+    private static final Verdict NO_RULES = new Verdict(HttpServletResponse.SC_SERVICE_UNAVAILABLE,
+            "this listener has no access rules at the moment, try again", List.of(new Header("Retry-After", "1")));
 
     private final Map<String, Rules> rules = new ConcurrentHashMap<>();
     private final Clock clock;
     private volatile AllowedHosts hosts = new AllowedHosts(List.of());
 
-    /** The key of {@code holdfast.http} that concerns who may ask. */
-    public @interface HostsConfig {
-        String[] allowed__hosts() default {};
+    private interface Rules {
+        Verdict judge(HttpServletRequest request, boolean isOpen);
     }
 
-    private record Rules(Auth auth, Cors cors) {}
+    private record ConfiguredRules(Auth auth, Cors cors) implements Rules {
+        @Override
+        public Verdict judge(HttpServletRequest request, boolean isOpen) {
+            if (cors.isForeignChange(request)) {
+                return forbidden("found a " + request.getMethod() + " from the web site '" + request.getHeader("Origin")
+                        + "', expected this node's own pages or a site in cors_allowed_origins");
+            }
+            List<Header> headers = new ArrayList<>(cors.headers(request));
+            if (Cors.isPreflight(request)) {
+                return new Verdict(HttpServletResponse.SC_NO_CONTENT, "", headers);
+            }
+            Verdict user = isOpen ? PASSES : auth.judge(request);
+            if (!user.passes() && request.getMethod().equals("OPTIONS")) {
+                // IPFS Cluster answers a plain OPTIONS with 405, and asks for no password.
+                return new Verdict(HttpServletResponse.SC_METHOD_NOT_ALLOWED, "", headers);
+            }
+            headers.addAll(user.headers());
+            return new Verdict(user.status(), user.reason(), headers);
+        }
+    }
 
-    @Activate
-    public ListenerAccess(AccessConfig rest, HostsConfig http) {
+    public ListenerAccess() {
         this(Clock.systemUTC());
-        allowHosts(List.of(http.allowed__hosts()));
-        set("rest", AccessSettings.of(rest));
     }
 
-    /** Lets everybody in until {@link #set} says more. */
     public ListenerAccess(Clock clock) {
         this.clock = clock;
-    }
-
-    /** Takes a changed configuration for the requests to come; a bad one changes nothing. */
-    @Modified
-    void modified(AccessConfig rest, HostsConfig http) {
-        allowHosts(List.of(http.allowed__hosts()));
-        try {
-            set("rest", AccessSettings.of(rest));
-        } catch (IllegalArgumentException e) {
-            LOG.error("who may ask the REST API stays as it was: {}", e.getMessage());
-        }
     }
 
     /** Sets the host names that pass on loopback, on all listeners; empty = all. */
@@ -65,12 +67,17 @@ public final class ListenerAccess implements Access {
         hosts = new AllowedHosts(names);
     }
 
-    /** @param settings null = the listener has none any more */
+    /** Lets everybody use this slot, and leaves CORS to its Api. */
+    public void allowAll(String slot) {
+        rules.put(slot, (request, isOpen) -> PASSES);
+    }
+
+    /** @param settings null = the slot denies every request */
     public void set(String slot, @Nullable AccessSettings settings) {
         if (settings == null) {
             rules.remove(slot);
         } else {
-            rules.put(slot, new Rules(new Auth(settings.credentials(), clock), new Cors(settings)));
+            rules.put(slot, new ConfiguredRules(new Auth(settings.credentials(), clock), new Cors(settings)));
         }
     }
 
@@ -80,22 +87,13 @@ public final class ListenerAccess implements Access {
             return forbidden("found the host '" + request.getServerName() + "', expected localhost, an IP address or a name in "
                     + AllowedHosts.KEY);
         }
-        Rules of = rules.get(slot);
-        if (of == null) {
-            return PASSES;
-        }
-        if (of.cors.isForeignChange(request)) {
-            return forbidden("found a " + request.getMethod() + " from the web site '" + request.getHeader("Origin")
-                    + "', expected this node's own pages or a site in cors_allowed_origins");
-        }
-        boolean isPreflight = Cors.isPreflight(request);
-        List<Header> headers = new ArrayList<>(of.cors.headers(request));
-        if (isPreflight || isOpen || request.getMethod().equals("OPTIONS")) {
-            return new Verdict(isPreflight ? HttpServletResponse.SC_NO_CONTENT : 0, "", headers);
-        }
-        Verdict who = of.auth.judge(request);
-        headers.addAll(who.headers());
-        return new Verdict(who.status(), who.reason(), headers);
+        Rules ofSlot = rules.get(slot);
+        return ofSlot == null ? NO_RULES : ofSlot.judge(request, isOpen);
+    }
+
+    @Override
+    public boolean isStillAllowed(String slot, HttpServletRequest request, boolean isOpen) {
+        return judge(slot, request, isOpen).passes();
     }
 
     private static Verdict forbidden(String reason) {
@@ -104,13 +102,15 @@ public final class ListenerAccess implements Access {
 
     @Override
     public Optional<String> token(String slot, HttpServletRequest request, Duration lifetime) {
-        Rules of = rules.get(slot);
-        return of == null ? Optional.empty() : of.auth.token(request, clock.instant().plus(lifetime).getEpochSecond());
+        return issue(slot, request, clock.instant().plus(lifetime).getEpochSecond());
     }
 
     @Override
     public Optional<String> token(String slot, HttpServletRequest request) {
-        Rules of = rules.get(slot);
-        return of == null ? Optional.empty() : of.auth.token(request, Jwt.NEVER);
+        return issue(slot, request, Jwt.NEVER);
+    }
+
+    private Optional<String> issue(String slot, HttpServletRequest request, long expiry) {
+        return rules.get(slot) instanceof ConfiguredRules configured ? configured.auth.token(request, expiry) : Optional.empty();
     }
 }
