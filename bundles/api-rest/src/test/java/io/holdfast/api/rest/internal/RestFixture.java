@@ -43,6 +43,7 @@ final class RestFixture implements AutoCloseable {
     RestFixture(Settings settings, Path data, int port) throws IOException {
         serve(settings, data);
         front = new TestFront(parts, "rest", access, port);
+        access.set("rest", settings.access);
     }
 
     private static OpenApiDocument description() {
