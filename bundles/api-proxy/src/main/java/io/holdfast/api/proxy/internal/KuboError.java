@@ -13,6 +13,6 @@ final class KuboError implements ErrorForm {
 
     @Override
     public int status(Failure failure) {
-        return failure.status() == 400 || failure.status() > 500 ? failure.status() : 500;
+        return failure.status() == 400 || failure.status() == 403 || failure.status() > 500 ? failure.status() : 500;
     }
 }

@@ -1,7 +1,6 @@
 package io.holdfast.api.proxy.internal;
 
 import io.holdfast.api.engine.Exchange;
-import io.holdfast.spi.api.Access;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -31,21 +30,19 @@ final class KuboHeaders {
         this.settings = settings;
     }
 
-    /** Completes when the answer has them. Does not fail. */
-    CompletionStage<Void> copyTo(Exchange x) {
-        return cors(x).thenCompose(v -> copied()).thenAccept(headers -> set(x, headers, settings.get().copied()));
+    /** Completes when the answer has them, and tells whether the daemon allows the request's {@code Origin}. Does not fail. */
+    CompletionStage<Boolean> copyTo(Exchange x) {
+        return cors(x).thenCompose(isAllowed -> copied().thenApply(headers -> {
+            set(x, headers, settings.get().copied());
+            return isAllowed;
+        }));
     }
 
-    /** Whether the request comes from another web site, which the daemon does not allow. To be asked after {@link #copyTo}. */
-    static boolean isForeign(Exchange x) {
-        return Access.isOtherSite(x.request) && !x.response.containsHeader("Access-Control-Allow-Origin");
-    }
-
-    private CompletionStage<Void> cors(Exchange x) {
+    private CompletionStage<Boolean> cors(Exchange x) {
         HttpServletRequest request = x.request;
         String origin = request.getHeader("Origin");
         if (origin == null) {
-            return CompletableFuture.completedFuture(null);
+            return CompletableFuture.completedFuture(false);
         }
         HttpFields asked = HttpFields.build().add("Origin", origin).add("Access-Control-Request-Method", request.getMethod());
         return node.ask("OPTIONS", request.getRequestURI(), asked).handle((answer, e) -> {
@@ -54,7 +51,7 @@ final class KuboHeaders {
             } else {
                 LOG.debug("the daemon does not say who may ask: {}", e.getMessage());
             }
-            return null;
+            return e == null && answer.headers().contains("Access-Control-Allow-Origin");
         });
     }
 

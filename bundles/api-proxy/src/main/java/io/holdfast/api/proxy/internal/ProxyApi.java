@@ -3,12 +3,14 @@ package io.holdfast.api.proxy.internal;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.holdfast.api.engine.ApiEngine;
 import io.holdfast.api.engine.Exchange;
+import io.holdfast.api.engine.Failure;
 import io.holdfast.api.engine.Query;
 import io.holdfast.api.engine.add.AddQuery;
 import io.holdfast.api.engine.add.AddUpload;
 import io.holdfast.api.engine.add.ContentType;
 import io.holdfast.model.AddedOutput;
 import io.holdfast.model.ClusterException;
+import io.holdfast.spi.api.Access;
 import io.holdfast.spi.api.Api;
 import io.holdfast.spi.api.Unfinished;
 import io.holdfast.spi.cluster.Cluster;
@@ -99,9 +101,11 @@ public final class ProxyApi implements Api {
     public CompletionStage<Void> handle(HttpServletRequest request, HttpServletResponse response) {
         return engine.answer(request, response, x -> {
             Command command = METHODS.contains(request.getMethod()) ? command(request) : null;
-            if (command != null) {
+            if (BrowserGuard.refuses(request)) {
+                x.error(new Failure(HttpServletResponse.SC_FORBIDDEN, BrowserGuard.reason(request), 0));
+            } else if (command != null) {
                 x.response.setHeader("Server", "ipfs-cluster/ipfsproxy/" + Node.COMPATIBLE_VERSION);
-                headers.copyTo(x).thenRun(() -> run(x, command));
+                headers.copyTo(x).thenAccept(isOriginAllowed -> run(x, command, isOriginAllowed));
             } else {
                 String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
                 boolean isPinned = isPinnedPut(request);
@@ -115,8 +119,8 @@ public final class ProxyApi implements Api {
 
     private record Command(BiConsumer<Exchange, Query> work, Query query) {}
 
-    private static void run(Exchange x, Command command) {
-        if (KuboHeaders.isForeign(x)) {
+    private static void run(Exchange x, Command command, boolean isOriginAllowed) {
+        if (Access.isOtherSite(x.request) && !isOriginAllowed) {
             x.bare(HttpServletResponse.SC_FORBIDDEN);
             return;
         }

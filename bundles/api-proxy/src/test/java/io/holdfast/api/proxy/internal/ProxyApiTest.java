@@ -70,6 +70,32 @@ class ProxyApiTest {
     }
 
     @Test
+    void aBrowserWithoutOriginRunsNoCommand() throws Exception {
+        pin(ONE, PinMode.RECURSIVE, "");
+        for (String sign : List.of("User-Agent: Mozilla/5.0 (X11; Linux x86_64) Firefox/140.0", "Referer: http://other.example/",
+                "Accept: image/avif,image/webp,*/*", "Sec-Fetch-Site: none", "Sec-Fetch-Site: same-origin")) {
+            for (String command : List.of("pin/rm?arg=" + ONE, "pin/rm/" + ONE, "pin/add?arg=" + OTHER, "repo/gc", "add", "files/rm",
+                    "pin/update?arg=" + ONE + "&arg=" + OTHER, "block/put?pin=true")) {
+                for (String method : List.of("GET", "HEAD", "POST", "PUT")) {
+                    assertThat(RawHttp.ask(front.address(), method, "/api/v0/" + command, sign).status())
+                            .as("%s %s with %s", method, command, sign).isEqualTo(403);
+                }
+            }
+        }
+        assertThat(cluster.pins).containsOnlyKeys(Cid.parse(ONE));
+        assertThat(RawHttp.ask(front.address(), "GET", "/api/v0/pin/ls", "Sec-Fetch-Site: none").body()).contains(ONE);
+    }
+
+    @Test
+    void programsNeedNoOrigin() throws Exception {
+        for (String sign : List.of("User-Agent: curl/8.5.0", "Sec-Fetch-Mode: cors", "Accept: text/html, image/gif, image/jpeg, */*",
+                "User-Agent: Mozilla/5.0 (Windows NT 10.0) WindowsPowerShell/5.1")) {
+            assertThat(RawHttp.ask(front.address(), "GET", "/api/v0/pin/add?arg=" + ONE, sign).status()).as(sign).isEqualTo(200);
+        }
+        assertThat(post("pin/rm?arg=" + ONE, "User-Agent: Mozilla/5.0 Electron/30.0.0").status()).isEqualTo(200);
+    }
+
+    @Test
     void pinsAndUnpinsSeveralInTheCluster() throws Exception {
         assertThat(post("pin/add?arg=/ipfs/" + ONE + "&arg=/ipfs/" + OTHER + "&name=n&recursive=false").body())
                 .isEqualTo("{\"Pins\":[\"" + ONE + "\",\"" + OTHER + "\"]}\n");
