@@ -181,6 +181,7 @@ public final class ContentAdder implements Adder {
         return endDirectories()
                 .thenCompose(v -> step(() -> root[0] = importer.finish()))
                 .thenCompose(v -> blocks.finish())
+                .thenRun(this::requireOpen)
                 .thenCompose(v -> pin.pin(root[0], blocks.without()))
                 .thenAccept(lines::tell)
                 .handle((v, e) -> {
@@ -245,12 +246,16 @@ public final class ContentAdder implements Adder {
         return blocks.room(budget.window());
     }
 
+    private synchronized void requireOpen() {
+        if (closed) {
+            throw new ClusterException.Refused("the add was given up");
+        }
+    }
+
     /** The importer is closed between two pieces of work only: whoever gives up an add is on another thread. */
     private void work(Runnable work) {
         synchronized (this) {
-            if (closed) {
-                throw new ClusterException.Refused("the add was given up");
-            }
+            requireOpen();
             working = true;
         }
         try {
