@@ -4,11 +4,13 @@ import io.holdfast.model.Multiaddr;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -67,8 +69,11 @@ public final class PeerstoreFile {
         return file.toString();
     }
 
-    /** Replaces the file, atomically. */
+    /** Replaces the file, atomically. Refuses if {@code peerstore_file} names a file with other content. */
     void write(List<StoredAddress> addresses) throws IOException {
+        if (isForeign()) {
+            throw new IOException("found other content, expected peer addresses: set peerstore_file to another file");
+        }
         StringBuilder text = new StringBuilder();
         long hours = -1;
         for (StoredAddress a : addresses) {
@@ -78,9 +83,20 @@ public final class PeerstoreFile {
             }
             text.append(a.address()).append('\n');
         }
-        Path next = file.resolveSibling(file.getFileName() + ".new");
-        Files.write(next, text.toString().getBytes(StandardCharsets.UTF_8), StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Path next = file.resolveSibling(".holdfast-" + UUID.randomUUID() + ".part");
+        try {
+            Files.writeString(next, text, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
+            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+            Files.deleteIfExists(next);
+        }
+    }
+
+    /** A regular file with the default name is ours even if it is damaged. */
+    private boolean isForeign() throws IOException {
+        if (!Files.isRegularFile(file)) {
+            return Files.exists(file, LinkOption.NOFOLLOW_LINKS);
+        }
+        return !file.endsWith("peerstore") && Files.size(file) > 0 && read().isEmpty();
     }
 }

@@ -73,9 +73,8 @@ class PeerstoreFileTest {
 
     @Test
     void whatCannotBeReplacedStays() throws IOException {
-        Files.writeString(path, LINE);
-        Files.createDirectory(folder.resolve("peerstore.new"));
-        assertThatThrownBy(() -> file.write(List.of())).isInstanceOf(IOException.class);
-        assertThat(path).hasContent(LINE);
+        Path notes = Files.writeString(folder.resolve("notes"), "mine");
+        assertThatThrownBy(() -> new PeerstoreFile(notes).write(List.of())).hasMessageContaining("expected peer addresses");
+        assertThat(notes).hasContent("mine");
     }
 }

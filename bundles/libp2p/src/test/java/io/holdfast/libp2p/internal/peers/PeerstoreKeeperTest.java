@@ -171,12 +171,11 @@ class PeerstoreKeeperTest {
     @Test
     void whatCouldNotBeWrittenIsTriedAgain() throws IOException {
         keeper.read();
-        Path beside = folder.resolve("peerstore.new");
-        Files.createDirectory(beside);
+        Files.createDirectory(path);
         add(1);
         keeper.check();
-        assertThat(path).doesNotExist();
-        Files.delete(beside);
+        assertThat(path).isEmptyDirectory();
+        Files.delete(path);
         pass(60);
         assertThat(written()).containsExactly(address(1));
     }
