@@ -125,6 +125,8 @@ record Identity(PeerId id, String privateKey) {
         Map<String, Object> out = new LinkedHashMap<>();
         out.put("id", id.toString());
         out.put("private_key", privateKey);
-        PrivateFiles.write(file, JsonText.indented(out, 4));
+        String text = JsonText.indented(out, 4);
+        PrivateFiles.requireFreeOrSame(file, text);
+        PrivateFiles.write(file, text);
     }
 }

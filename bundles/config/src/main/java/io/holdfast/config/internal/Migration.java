@@ -4,7 +4,6 @@ import io.holdfast.config.internal.migration.GoRaftFolder;
 import io.holdfast.model.Pin;
 import io.holdfast.model.json.Json;
 import io.holdfast.model.json.PinsetText;
-import io.holdfast.spi.store.Folders;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -21,9 +20,11 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -82,12 +83,7 @@ public final class Migration {
                 throw new ConfigException(old.resolve(ConfigFiles.SERVICE) + ": found no section consensus.raft, expected one for --join");
             }
             if (!plans) {
-                // what an attempt before has left must not be imported
-                Folders.delete(folder.resolve(PREPARED));
-                Files.createDirectories(folder.resolve(PREPARED));
-                identity.write(folder.resolve(Identity.FILE));
-                files(settings);
-                PrivateFiles.write(folder.resolve(PREPARED).resolve(ConfigFiles.SERVICE), service());
+                write(identity, files(settings));
             }
             if (isRaft) {
                 raft(settings, joins, plans);
@@ -99,6 +95,23 @@ public final class Migration {
             }
             out.println("to " + folder + ": service.json, identity.json" + (Files.exists(peerstore(settings)) ? ", peerstore" : ""));
         }
+    }
+
+    private void write(Identity identity, Map<Path, String> files) throws IOException {
+        for (Map.Entry<Path, String> file : files.entrySet()) {
+            PrivateFiles.requireFreeOrSame(file.getKey(), file.getValue());
+        }
+        Files.createDirectories(folder.resolve(PREPARED));
+        identity.write(folder.resolve(Identity.FILE));
+        // the pins of an earlier attempt must not be imported
+        Files.deleteIfExists(pins(folder));
+        for (Map.Entry<Path, String> file : files.entrySet()) {
+            if (Files.notExists(file.getKey())) {
+                Files.createDirectories(Objects.requireNonNull(file.getKey().getParent()));
+                PrivateFiles.write(file.getKey(), file.getValue());
+            }
+        }
+        PrivateFiles.write(folder.resolve(PREPARED).resolve(ConfigFiles.SERVICE), service());
     }
 
     /** Locks the old folder, so that no ipfs-cluster-service writes there meanwhile; null = it can only be read. */
@@ -156,10 +169,11 @@ public final class Migration {
         return old.resolve(PeerFiles.peerstore(settings));
     }
 
-    /** What the configuration names besides: addresses of peers, certificates and their keys. */
-    private void files(Settings settings) throws IOException {
+    /** Reads the peerstore, certificates and keys that the configuration names. Maps each new path to its content. */
+    private Map<Path, String> files(Settings settings) throws IOException {
+        Map<Path, String> files = new LinkedHashMap<>();
         if (Files.exists(peerstore(settings))) {
-            PrivateFiles.write(folder.resolve(PeerFiles.PEERSTORE), Files.readString(peerstore(settings)));
+            files.put(folder.resolve(PeerFiles.PEERSTORE), Files.readString(peerstore(settings)));
         }
         for (Map<String, Object> section : settings.values().values()) {
             for (String key : List.of("ssl_cert_file", "ssl_key_file")) {
@@ -170,11 +184,11 @@ public final class Migration {
                         throw new ConfigException(
                                 key + ": found " + name + ", expected a file within the data folder, or an absolute path");
                     }
-                    Files.createDirectories(Objects.requireNonNull(copy.getParent()));
-                    PrivateFiles.write(copy, Files.readString(old.resolve(name), StandardCharsets.ISO_8859_1));
+                    files.put(copy, Files.readString(old.resolve(name), StandardCharsets.ISO_8859_1));
                 }
             }
         }
+        return files;
     }
 
     /** The same file, but for what would lead back to the old folder, or to members that are not there yet. */
@@ -249,6 +263,11 @@ public final class Migration {
     public void finish() throws IOException {
         Path prepared = folder.resolve(PREPARED);
         Files.move(prepared.resolve(ConfigFiles.SERVICE), folder.resolve(ConfigFiles.SERVICE), StandardCopyOption.ATOMIC_MOVE);
-        Folders.delete(prepared);
+        Files.deleteIfExists(pins(folder));
+        try (Stream<Path> others = Files.list(prepared)) {
+            if (others.findAny().isEmpty()) {
+                Files.delete(prepared);
+            }
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.holdfast.config.internal;
 
 import io.holdfast.model.Multiaddr;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +28,9 @@ record PeerFiles(Path folder, Identity identity, boolean isNew, String service, 
 
     /** {@code service.json} last: a folder that has one is whole. */
     void write() throws IOException {
+        if (!others.isEmpty() && !holdsAddresses(folder.resolve(peerstore))) {
+            PrivateFiles.requireFreeOrSame(folder.resolve(peerstore), "");
+        }
         PrivateFiles.folder(folder);
         if (isNew) {
             identity.write(folder.resolve(Identity.FILE));
@@ -35,6 +39,11 @@ record PeerFiles(Path folder, Identity identity, boolean isNew, String service, 
             PrivateFiles.write(folder.resolve(peerstore), others.stream().map(a -> a + "\n").collect(Collectors.joining()));
         }
         PrivateFiles.write(folder.resolve(ConfigFiles.SERVICE), service);
+    }
+
+    private static boolean holdsAddresses(Path file) throws IOException {
+        return Files.isRegularFile(file)
+                && Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream().anyMatch(line -> line.matches("/.*(p2p|ipfs)/.+"));
     }
 
     boolean hasIdentityFile() {
