@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class FolderLock implements AutoCloseable {
-    private static final String FILE = "lock";
+    static final String FILE = "lock";
     private static final long LOOK_MILLIS = 25;
 
     private final FileChannel channel;

@@ -3,6 +3,7 @@ package io.holdfast.consensus.raft.internal;
 import io.holdfast.consensus.raft.internal.log.RaftLog;
 import io.holdfast.consensus.raft.internal.net.ClusterId;
 import io.holdfast.consensus.raft.internal.snapshot.SnapshotRecord;
+import io.holdfast.consensus.raft.internal.snapshot.Snapshots;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.json.Json;
 import io.holdfast.spi.state.State;
@@ -38,6 +39,8 @@ import org.slf4j.LoggerFactory;
 final class RaftFolder {
     /** The founders; nobody: this peer joins, or was removed. */
     private static final String MEMBERS = "members";
+    /** The current members. */
+    private static final String PEERS = "peers";
     private static final String CLUSTER = "cluster";
     /** Where the State stood when raft was stopped. */
     private static final String POSITION = "position";
@@ -57,6 +60,12 @@ final class RaftFolder {
         this.backups = backups;
     }
 
+    /** Whether raft creates files of this name. {@code data_folder} may name a folder that holds others. */
+    static boolean isOwnFile(String name) {
+        return RaftLog.isOwnFile(name) || name.equals(PINSET) || name.equals(FolderLock.FILE)
+                || Stream.of(MEMBERS, PEERS, CLUSTER, POSITION).anyMatch(own -> name.equals(own) || name.equals(own + ".new"));
+    }
+
     /** Whether raft was never started here. */
     boolean isNew() {
         return !Files.exists(folder.resolve(MEMBERS));
@@ -69,6 +78,7 @@ final class RaftFolder {
      */
     List<String> members(Set<String> configured) throws IOException {
         if (isNew()) {
+            requireFreeNames();
             begin(configured);
         }
         List<String> members = Files.readAllLines(folder.resolve(MEMBERS)).stream().filter(l -> !l.isBlank()).toList();
@@ -76,6 +86,15 @@ final class RaftFolder {
             LOG.info("init_peerset counts at the first start only, which was with {}", members);
         }
         return members;
+    }
+
+    /** In a folder that raft has never locked, a file with one of its names belongs to somebody else. */
+    private void requireFreeNames() throws IOException {
+        for (String name : List.of(PEERS, CLUSTER, POSITION, PINSET)) {
+            if (isNew() && Files.notExists(folder.resolve(FolderLock.FILE)) && Files.exists(folder.resolve(name))) {
+                throw new IOException("data_folder: found " + folder.resolve(name) + ", expected no such file in a new raft folder");
+            }
+        }
     }
 
     private void begin(Collection<String> members) throws IOException {
@@ -173,16 +192,19 @@ final class RaftFolder {
 
     /** Begins with an empty log, as one that is to join. The old one is kept; so is the State, until there is a cluster to replace it. */
     void beginAnew() throws IOException {
-        Folders.delete(snapshots());
+        Snapshots.removeRuns(snapshots());
         Backups.putAside(folder, backups);
         begin(List.of());
     }
 
     /** As {@link #beginAnew}, with an empty State too: its pins are kept with the old log. */
     void beginAnew(State state) throws IOException {
+        requireFreeNames();
         long count = state.count();
         if (count > 0) {
             Files.createDirectories(folder);
+            // marks the export as ours, in case of a crash
+            folder.resolve(FolderLock.FILE).toFile().createNewFile();
             export(state);
         }
         beginAnew();
@@ -233,7 +255,7 @@ final class RaftFolder {
         RaftLog log = old;
         if (old.lastAppended() > 0) {
             old.close();
-            Folders.delete(snapshots());
+            Snapshots.removeRuns(snapshots());
             // the lock goes with the folder, which Windows does not rename while it is held
             release();
             Backups.putAside(folder, backups);

@@ -22,8 +22,8 @@ class BackupsTest {
     }
 
     private void write(String content) throws IOException {
-        Files.createDirectories(raft.resolve("inside"));
-        Files.writeString(raft.resolve("inside/file"), content);
+        Files.createDirectories(raft);
+        Files.writeString(raft.resolve("meta"), content);
     }
 
     private List<String> names() throws IOException {
@@ -33,7 +33,7 @@ class BackupsTest {
     }
 
     private String old(int number) throws IOException {
-        return Files.readString(data.resolve("raft.old." + number).resolve("inside/file"));
+        return Files.readString(data.resolve("raft.old." + number).resolve("meta"));
     }
 
     @Test
@@ -76,8 +76,24 @@ class BackupsTest {
     void aLinkIsRemovedButNotWhatItLeadsTo() throws Exception {
         Path other = Files.writeString(data.resolve("other"), "keep");
         write("a");
-        Files.createSymbolicLink(raft.resolve("link"), other);
+        Files.createSymbolicLink(raft.resolve("pinset.json"), other);
         Backups.putAside(raft, 0);
         assertThat(Files.readString(other)).isEqualTo("keep");
+    }
+
+    @Test
+    void filesThatRaftDidNotCreateStayWhereTheyAre() throws Exception {
+        Path inside = Files.writeString(Files.createDirectories(raft.resolve("photos")).resolve("one"), "keep");
+        Path beside = Files.writeString(Files.createDirectory(data.resolve("raft.old.0")).resolve("raft.db"), "keep");
+        for (String content : List.of("a", "b", "c")) {
+            write(content);
+            Backups.putAside(raft, 2);
+        }
+        assertThat(List.of(old(1), old(2))).containsExactly("c", "b");
+        assertThat(Backups.latest(raft)).hasFileName("raft.old.1");
+        write("d");
+        Backups.putAside(raft, 0);
+        assertThat(raft.toFile().list()).containsExactly("photos");
+        assertThat(List.of(inside, beside)).allMatch(Files::exists);
     }
 }

@@ -25,7 +25,7 @@ import org.jgroups.util.Util;
  */
 record Meta(long salt, long term, Address vote, long epoch, long first, long commit, long snapshot, long snapshotIndex, long closedAt) {
     static final String FILE = "meta";
-    private static final String NEXT = "meta.tmp";
+    static final String NEXT = "meta.tmp";
     static final long MAGIC = 0x4846_4d45_5441_0001L;
     private static final int CHECKSUM = 4;
     private static final int MOST = 1 << 16;

@@ -372,14 +372,19 @@ public final class RaftLog implements Log {
         return segments.bytes();
     }
 
-    /** Removes everything. */
+    /** Whether a log creates files of this name. Its folder may hold others. */
+    public static boolean isOwnFile(String name) {
+        return Segment.isName(name) || SnapshotFile.isName(name) || name.equals(Meta.FILE) || name.equals(Meta.NEXT);
+    }
+
+    /** Removes the log's files. */
     @Override
     public synchronized void delete() throws IOException {
         segments.close();
         open = false;
         for (String name : disk.list()) {
             // the meta file last: without it entries would be damage
-            if (!name.equals(Meta.FILE)) {
+            if (isOwnFile(name) && !name.equals(Meta.FILE)) {
                 disk.delete(name);
             }
         }

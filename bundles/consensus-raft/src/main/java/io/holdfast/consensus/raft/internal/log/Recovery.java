@@ -75,7 +75,7 @@ final class Recovery {
         for (String name : disk.list()) {
             if (Segment.isName(name) && name.startsWith(prefix)) {
                 names.add(name);
-            } else if (Segment.isName(name) || name.endsWith(".tmp")) {
+            } else if (Segment.isName(name) || name.equals(Meta.NEXT)) {
                 disk.delete(name);
             }
         }

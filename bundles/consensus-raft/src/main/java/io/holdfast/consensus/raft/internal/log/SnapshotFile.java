@@ -18,7 +18,7 @@ final class SnapshotFile {
     }
 
     static boolean isName(String name) {
-        return name.startsWith("snapshot-") && !name.endsWith(".tmp");
+        return name.matches("snapshot-\\d{19}");
     }
 
     /** Writes one; durable on return. It counts when the meta file names it. */

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +53,7 @@ public final class Snapshots {
     }
 
     /**
-     * @param folder  nobody else's: what is in it is removed at the start
+     * @param folder  holds a subfolder for each run; the start removes those of earlier runs
      * @param mayRead who gets a State: members, and who is to become one; must not block
      */
     public Snapshots(Path folder, State state, SnapshotLog log, Host host, SnapshotSettings settings, Predicate<PeerId> mayRead) {
@@ -74,7 +75,7 @@ public final class Snapshots {
 
     /** Removes what an earlier run has left behind, and begins. */
     public void start() throws IOException {
-        remove(folder);
+        removeRuns(folder);
         Files.createDirectories(mine);
         timer.scheduleWithFixedDelay(() -> quietly(this::compactIfDue), settings.interval().toNanos(), settings.interval().toNanos(),
                 TimeUnit.NANOSECONDS);
@@ -153,6 +154,19 @@ public final class Snapshots {
         }
         checkpoints.close();
         remove(mine);
+    }
+
+    /** Removes the subfolders of all runs, and the folder itself if it holds nothing else. */
+    public static void removeRuns(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return;
+        }
+        try (Stream<Path> entries = Files.list(folder)) {
+            entries.filter(p -> p.getFileName().toString().matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")).forEach(Snapshots::remove);
+        }
+        if (!Files.isSymbolicLink(folder) && !folder.toFile().delete()) {
+            LOG.debug("{} stays, because it holds other files", folder);
+        }
     }
 
     private static void remove(Path what) {

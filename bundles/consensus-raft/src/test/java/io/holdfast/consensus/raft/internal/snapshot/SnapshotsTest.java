@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -78,7 +79,7 @@ class SnapshotsTest {
 
         Peer(String name) throws IOException {
             folder = data.resolve(name);
-            Files.createDirectories(folder.resolve("in-7/files"));
+            Files.createDirectories(folder.resolve(UUID.randomUUID() + "/in-7/files"));
             snapshots = new Snapshots(folder, state, log, host, SETTINGS, peer -> asked.incrementAndGet() > 0 && member);
             host.handle(List.of(Snapshots.PROTOCOL), snapshots.handler());
             snapshots.start();
