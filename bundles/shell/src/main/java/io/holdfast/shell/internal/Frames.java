@@ -61,6 +61,11 @@ final class Frames {
         };
     }
 
+    /** Sends an empty output frame, which fails if the client has left. */
+    void probe() throws IOException {
+        send(ByteBuffer.allocate(HEADER).put(OUTPUT).putInt(0).flip());
+    }
+
     /** Ends the answer. */
     void end(boolean ok) throws IOException {
         send(ByteBuffer.allocate(HEADER + 1).put(END).putInt(1).put((byte) (ok ? '0' : '1')).flip());

@@ -6,7 +6,6 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -28,19 +27,15 @@ import org.slf4j.LoggerFactory;
 @Component(immediate = true, service = {})
 public final class ShellServer {
     private static final Logger LOG = LoggerFactory.getLogger(ShellServer.class);
-    /** {@code sockaddr_un.sun_path} is 108 bytes on Linux and 104 elsewhere. */
-    private static final int MAX_PATH = 100;
     private static final long STOP_NANOS = TimeUnit.MILLISECONDS.toNanos(1500);
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final CommandProcessor processor;
-    private final Path data;
+    private final SocketFile socket;
     private final Map<Thread, SocketChannel> sessions = new ConcurrentHashMap<>();
     private volatile boolean stopped;
     private ServerSocketChannel server;
     private Thread acceptor;
-    private Path pointer;
-    private Path socket;
 
     @Activate
     public ShellServer(@Reference CommandProcessor processor, BundleContext context) {
@@ -49,7 +44,7 @@ public final class ShellServer {
 
     ShellServer(CommandProcessor processor, Path data) {
         this.processor = processor;
-        this.data = data;
+        socket = new SocketFile(data);
     }
 
     @Activate
@@ -63,18 +58,10 @@ public final class ShellServer {
     }
 
     private void listen() throws IOException {
-        pointer = data.resolve("console.path");
-        socket = data.resolve("console.sock").toAbsolutePath();
-        Files.deleteIfExists(pointer);
-        if (socket.toString().getBytes(StandardCharsets.UTF_8).length > MAX_PATH) {
-            // too long a path for a socket: it lies elsewhere then, and the client is told where
-            socket = Files.createTempDirectory("holdfast-").resolve("console.sock");
-            Files.writeString(pointer, socket.toString());
-        }
-        Files.deleteIfExists(socket);
+        Path path = socket.prepare();
         server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-        server.bind(UnixDomainSocketAddress.of(socket));
-        Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-------"));
+        server.bind(UnixDomainSocketAddress.of(path));
+        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
         acceptor = new Thread(this::accept, "shell-accept");
         acceptor.setDaemon(true);
         acceptor.start();
@@ -127,7 +114,7 @@ public final class ShellServer {
                     join(thread, end);
                 }
             }
-            remove();
+            socket.remove();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException e) {
@@ -138,13 +125,6 @@ public final class ShellServer {
     private static void join(Thread thread, long end) throws InterruptedException {
         if (thread != null) {
             thread.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime())));
-        }
-    }
-
-    private void remove() throws IOException {
-        Files.deleteIfExists(socket);
-        if (Files.deleteIfExists(pointer)) {
-            Files.deleteIfExists(socket.getParent());
         }
     }
 

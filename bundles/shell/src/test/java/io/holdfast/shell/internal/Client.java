@@ -35,6 +35,19 @@ final class Client implements AutoCloseable {
 
     Answer ask(String line) throws IOException {
         send(line);
+        return answer();
+    }
+
+    void endInput() throws IOException {
+        channel.shutdownOutput();
+    }
+
+    /** Waits for the empty frame with which the server looks for this client. */
+    boolean probed() throws IOException {
+        return in.readUnsignedByte() == 'o' && in.readInt() == 0;
+    }
+
+    Answer answer() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int longest = 0;

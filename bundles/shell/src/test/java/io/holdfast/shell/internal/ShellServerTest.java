@@ -181,6 +181,39 @@ class ShellServerTest {
     }
 
     @Test
+    void aClientThatLeavesCancelsItsCommandAndTheFollowingOnes() throws Exception {
+        commands.action = () -> null;
+        try (Client client = client()) {
+            client.send("hang; act\nact");
+            commands.hanging.await();
+        }
+        commands.interrupted.await();
+        server.stop();
+        assertThat(threadsLeft()).isEmpty();
+        assertThat(commands.acted.getCount()).isOne();
+    }
+
+    @Test
+    void aClientThatOnlyEndsItsInputGetsItsAnswer() throws IOException {
+        try (Client client = client()) {
+            client.send("hang; hello");
+            client.endInput();
+            assertThat(client.probed()).isTrue();
+            commands.released.countDown();
+            assertThat(client.answer().text()).isEqualTo("hello\n");
+        }
+    }
+
+    @Test
+    void aRedirectionStartsAtTheCallersFolder() throws IOException {
+        try (Client client = client()) {
+            assertThat(client.ask("#folder " + data.toUri()).text()).isEqualTo(data + "\n");
+            client.ask("hello > greeting");
+            assertThat(data.resolve("greeting")).hasContent("hello");
+        }
+    }
+
+    @Test
     void onlyTheOwnerMayConnect() throws IOException {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(data.resolve("console.sock")))).isEqualTo("rw-------");
     }
@@ -204,6 +237,8 @@ class ShellServerTest {
     public static final class Commands {
         final CountDownLatch hanging = new CountDownLatch(1);
         final CountDownLatch acted = new CountDownLatch(1);
+        final CountDownLatch released = new CountDownLatch(1);
+        final CountDownLatch interrupted = new CountDownLatch(1);
         private Callable<Void> action;
 
         static byte[] content(int size) {
@@ -235,7 +270,12 @@ class ShellServerTest {
 
         public void hang(CommandSession session) throws InterruptedException {
             hanging.countDown();
-            new CountDownLatch(1).await();
+            try {
+                released.await();
+            } catch (InterruptedException e) {
+                interrupted.countDown();
+                throw e;
+            }
         }
 
         public void act() throws Exception {
