@@ -8,8 +8,10 @@ import io.holdfast.spi.store.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -17,6 +19,8 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -41,18 +45,42 @@ final class Backup {
 
     /** Writes one. @param folder absent, or empty; its parent is made */
     Checkpoint write(Path folder) throws IOException {
-        if (Files.exists(folder) && !isEmptyFolder(folder)) {
-            throw new CommandException("backup: found " + folder + ", expected a folder that is empty or not there yet");
+        // one at a time, or a backup would take the folder of another for a leftover
+        synchronized (Backup.class) {
+            Waiting.checkCancelled();
+            if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS) && !isEmptyFolder(folder)) {
+                throw new CommandException("backup: found " + folder + ", expected a folder that is empty or not there yet");
+            }
+            if (!Files.isDirectory(folder.getParent())) {
+                Files.createDirectories(folder.getParent());
+            }
+            String prefix = folder.getFileName() + ".holdfast-";
+            removeLeftovers(folder.getParent(), prefix);
+            return write(folder.resolveSibling(prefix + UUID.randomUUID() + ".part"), folder);
         }
-        Path part = folder.resolveSibling(folder.getFileName() + ".part");
-        Folders.delete(part);
-        Files.createDirectories(folder.toAbsolutePath().getParent());
+    }
+
+    /** Removes the unfinished backups that a killed node left for the same target. */
+    private static void removeLeftovers(Path parent, String prefix) throws IOException {
+        String names = Pattern.quote(prefix) + "[0-9a-f-]{36}\\.part";
+        if (!Files.isReadable(parent)) {
+            return;
+        }
+        try (DirectoryStream<Path> leftovers = Files.newDirectoryStream(parent, p -> p.getFileName().toString().matches(names))) {
+            for (Path leftover : leftovers) {
+                Folders.delete(leftover);
+            }
+        }
+    }
+
+    private Checkpoint write(Path part, Path folder) throws IOException {
         Files.createDirectory(part, ownerOnly());
         boolean whole = false;
         try {
             Checkpoint made = state.get(s -> s.checkpoint(part.resolve("state"), false));
             files(part.resolve("node"));
             force(part);
+            Waiting.checkCancelled();
             Files.move(part, folder, StandardCopyOption.ATOMIC_MOVE);
             Folders.force(folder.toAbsolutePath().getParent());
             whole = true;
@@ -65,7 +93,7 @@ final class Backup {
     }
 
     private static boolean isEmptyFolder(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
+        if (!Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
             return false;
         }
         try (Stream<Path> entries = Files.list(folder)) {

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.felix.service.command.CommandSession;
 
 /** What concerns content: add and cat. */
 final class ContentCommands {
@@ -31,14 +32,12 @@ final class ContentCommands {
     private final Waiting waiting;
     private final PrintStream out;
     private final Clock clock;
-    private final Path base;
 
-    ContentCommands(Cluster cluster, Waiting waiting, PrintStream out, Clock clock, Path base) {
+    ContentCommands(Cluster cluster, Waiting waiting, PrintStream out, Clock clock) {
         this.cluster = cluster;
         this.waiting = waiting;
         this.out = out;
         this.clock = clock;
-        this.base = base;
     }
 
     private static Set<String> values() {
@@ -62,26 +61,44 @@ final class ContentCommands {
         }
     }
 
-    void add(String... words) {
+    void add(CommandSession session, ProtectedFiles guard, String... words) throws IOException {
         Args args = new Args("add", words, FLAGS, VALUED);
         if (args.rest().isEmpty()) {
             throw new CommandException("add: found nothing, expected files or directories");
         }
-        List<Path> paths = args.rest().stream().map(p -> base.resolve(p).normalize()).toList();
+        List<Path> paths = args.rest().stream().map(p -> CallerPaths.resolve(session, "add", p)).toList();
         for (Path path : paths) {
             if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS) || path.getFileName() == null) {
                 throw new CommandException("add: found no file " + path + ", expected files or directories that are there");
             }
+            guard.checkArgument(path);
+            check(path, args, guard);
         }
         boolean quiet = args.flag("-q", "--quiet");
         try (Adder adder = begin(args, paths.size() > 1, added -> print(added, quiet))) {
             for (Path path : paths) {
-                entry(adder, path, path.getFileName().toString(), args);
+                entry(adder, path, path.getFileName().toString(), args, guard);
             }
+            Waiting.checkCancelled();
             waiting.of(adder.finish());
-        } catch (IOException e) {
-            throw new CommandException("add: " + e);
         }
+    }
+
+    /** Checks a whole tree before the first block is stored. */
+    private static void check(Path path, Args args, ProtectedFiles guard) throws IOException {
+        Waiting.checkCancelled();
+        guard.checkEntry(path);
+        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            for (Path child : children(path, args.flag("--hidden", "-H"))) {
+                check(child, args, guard);
+            }
+        } else if (!Files.isSymbolicLink(path) && !(Files.isRegularFile(path) && Files.isReadable(path))) {
+            throw unreadable(path);
+        }
+    }
+
+    private static CommandException unreadable(Path path) {
+        return new CommandException("add: found " + path + ", expected a file, a directory or a symbolic link that the node may read");
     }
 
     private Adder begin(Args args, boolean many, java.util.function.Consumer<AddedOutput> output) {
@@ -110,19 +127,21 @@ final class ContentCommands {
         }
     }
 
-    private void entry(Adder adder, Path path, String name, Args args) throws IOException {
+    private void entry(Adder adder, Path path, String name, Args args, ProtectedFiles guard) throws IOException {
+        // again, because the tree may have changed
+        guard.checkEntry(path);
         attributes(adder, path, args);
         if (Files.isSymbolicLink(path)) {
             waiting.of(adder.symlink(name, Files.readSymbolicLink(path).toString()));
         } else if (Files.isDirectory(path)) {
             waiting.of(adder.directory(name));
             for (Path child : children(path, args.flag("--hidden", "-H"))) {
-                entry(adder, child, name + "/" + child.getFileName(), args);
+                entry(adder, child, name + "/" + child.getFileName(), args, guard);
             }
         } else if (Files.isRegularFile(path)) {
             file(adder, path, name);
         } else {
-            throw new CommandException("add: found " + path + ", expected a file, a directory or a symbolic link");
+            throw unreadable(path);
         }
     }
 

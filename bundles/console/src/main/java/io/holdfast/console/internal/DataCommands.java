@@ -9,7 +9,6 @@ import io.holdfast.spi.state.Checkpoint;
 import io.holdfast.spi.state.State;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,7 +71,7 @@ public final class DataCommands {
     @Descriptor("pins what a file of the node's machine says, a JSON object a line: import <file> [-rmin n] [-rmax n] [--allocs peer,peer] [--progress]")
     public void _import(CommandSession session, String[] words) {
         Args args = new Args("import", words, Set.of(PROGRESS), Set.of("-rmin", "-rmax", "--allocs", "--allocations"));
-        Path file = path(args.one("a file"), "import");
+        Path file = CallerPaths.resolve(session, "import", args.one("a file"));
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
             throw new CommandException("import: found no file " + file + " that this node may read");
         }
@@ -94,7 +93,7 @@ public final class DataCommands {
 
     @Descriptor("writes a backup into a folder of the node's machine that is empty or not there: backup <folder>")
     public void backup(CommandSession session, String[] words) {
-        Path folder = path(new Args("backup", words, Set.of(), Set.of()).one("a folder"), "backup");
+        Path folder = CallerPaths.resolve(session, "backup", new Args("backup", words, Set.of(), Set.of()).one("a folder"));
         long begin = System.nanoTime();
         Checkpoint made = io("backup", () -> new Backup(parts, node.data()).write(folder));
         HoldfastCommands.out(session).printf("%d pins, %d bytes, in %d ms: %s%n", made.count(), made.length(), (System.nanoTime() - begin) / 1_000_000,
@@ -103,7 +102,7 @@ public final class DataCommands {
 
     @Descriptor("only for bin/holdfast restore: restore <folder>")
     public void restore(CommandSession session, String[] words) {
-        Path folder = path(new Args("restore", words, Set.of(), Set.of()).one("a folder"), "restore");
+        Path folder = CallerPaths.resolve(session, "restore", new Args("restore", words, Set.of(), Set.of()).one("a folder"));
         if (!offline) {
             throw new CommandException("restore: this node runs; stop it, then use bin/holdfast restore");
         }
@@ -139,19 +138,6 @@ public final class DataCommands {
         Process process = Process.Utils.current();
         PrintStream terminal = !args.flag(PROGRESS) ? null : process == null ? session.getConsole() : process.err();
         return new Progress(terminal, System::nanoTime);
-    }
-
-    /** A path of the node's machine, also as a URI, which needs no quotes. */
-    private static Path path(String text, String command) {
-        try {
-            Path path = text.startsWith("file:") ? Path.of(URI.create(text)) : Path.of(text);
-            if (path.isAbsolute()) {
-                return path.normalize();
-            }
-        } catch (IllegalArgumentException e) {
-            throw new CommandException(command + ": found " + text + ", expected an absolute path: " + e.getMessage());
-        }
-        throw new CommandException(command + ": found " + text + ", expected an absolute path");
     }
 
     private static int number(Args args, String name) {

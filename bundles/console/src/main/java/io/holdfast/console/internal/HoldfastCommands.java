@@ -1,13 +1,18 @@
 package io.holdfast.console.internal;
 
 import io.holdfast.spi.cluster.Cluster;
+import io.holdfast.spi.node.Node;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.Process;
+import org.osgi.service.cm.ConfigurationAdmin;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -26,10 +31,18 @@ public final class HoldfastCommands {
     private static final Waiting WAITING = new Waiting(Duration.ofSeconds(60));
 
     private final Cluster cluster;
+    private final Path data;
+    private final Supplier<List<String>> tlsKeys;
 
     @Activate
-    public HoldfastCommands(@Reference Cluster cluster) {
+    public HoldfastCommands(@Reference Cluster cluster, @Reference Node node, @Reference ConfigurationAdmin admin) {
+        this(cluster, node.data(), () -> ProtectedFiles.tlsKeys(admin));
+    }
+
+    HoldfastCommands(Cluster cluster, Path data, Supplier<List<String>> tlsKeys) {
         this.cluster = cluster;
+        this.data = data;
+        this.tlsKeys = tlsKeys;
     }
 
     @Descriptor("who this peer is: id")
@@ -81,7 +94,11 @@ public final class HoldfastCommands {
             + "[--raw-leaves] [--cid-version 1] [--no-pin] [--only-hash] "
             + "[--preserve-mode] [--preserve-mtime] [options of pin]")
     public void add(CommandSession session, String[] words) {
-        content(session).add(words);
+        try {
+            content(session).add(session, new ProtectedFiles(data, tlsKeys.get()), words);
+        } catch (IOException e) {
+            throw new CommandException("add: " + e);
+        }
     }
 
     @Descriptor("writes a file's content: cat <cid|path>")
@@ -94,8 +111,7 @@ public final class HoldfastCommands {
     }
 
     private ContentCommands content(CommandSession session) {
-        Path directory = session.currentDir();
-        return new ContentCommands(cluster, WAITING, out(session), Clock.systemUTC(), directory == null ? Path.of("") : directory);
+        return new ContentCommands(cluster, WAITING, out(session), Clock.systemUTC());
     }
 
     // the command's own output, which may lead into a pipe; the session's where there is none

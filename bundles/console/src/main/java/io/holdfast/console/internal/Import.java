@@ -79,6 +79,7 @@ final class Import {
             PinsetText text = new PinsetText(MOST_BYTES);
             byte[] buffer = new byte[BUFFER];
             for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
+                Waiting.checkCancelled();
                 count += n;
                 text.feed(buffer, n);
                 while (text.next(this::read)) {
@@ -139,6 +140,7 @@ final class Import {
     }
 
     private void submit() {
+        Waiting.checkCancelled();
         List<Line> batch = read;
         read = new ArrayList<>();
         if (!batch.isEmpty()) {

@@ -26,6 +26,8 @@ final class Waiting {
      * @throws CommandException with the failure's text, or when there is no answer in time
      */
     <T> T of(CompletionStage<T> stage) {
+        // get() ignores an interrupt if the stage is complete
+        checkCancelled();
         CompletableFuture<T> future = stage.toCompletableFuture();
         try {
             return future.get(limit.toMillis(), TimeUnit.MILLISECONDS);
@@ -38,6 +40,13 @@ final class Waiting {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandException("interrupted; it may still be carried out");
+        }
+    }
+
+    /** Ends the command if the shell has interrupted it, because its client has left. */
+    static void checkCancelled() {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new CommandException("interrupted");
         }
     }
 

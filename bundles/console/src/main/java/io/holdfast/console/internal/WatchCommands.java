@@ -2,6 +2,8 @@ package io.holdfast.console.internal;
 
 import io.holdfast.spi.cluster.Cluster;
 import io.holdfast.spi.event.Events;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.osgi.service.component.annotations.Activate;
@@ -32,6 +34,17 @@ public final class WatchCommands {
     }
 
     private EventCommands commands(CommandSession session) {
-        return new EventCommands(events, cluster, HoldfastCommands.out(session));
+        return new EventCommands(events, cluster, flushing(session));
+    }
+
+    /** Gogo does not pass a command's flush on to the session, so {@code events -f} would wait for a full buffer. */
+    private static PrintStream flushing(CommandSession session) {
+        return new PrintStream(HoldfastCommands.out(session), false, StandardCharsets.UTF_8) {
+            @Override
+            public void flush() {
+                super.flush();
+                session.getConsole().flush();
+            }
+        };
     }
 }

@@ -49,7 +49,7 @@ class CommandsTest {
     void open() {
         io.start();
         processor = new CommandProcessorImpl(io);
-        HoldfastCommands commands = new HoldfastCommands(cluster);
+        HoldfastCommands commands = new HoldfastCommands(cluster, folder.resolve("home/.data"), () -> List.of("../../tls/key.pem"));
         for (String name : "id peers pin unpin ls count status sync recover add cat".split(" ")) {
             processor.addCommand("holdfast", commands, name);
         }
@@ -59,7 +59,7 @@ class CommandsTest {
         processor.addCommand("holdfast", swaps, "use");
         PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         session = processor.createSession(new ByteArrayInputStream(new byte[0]), out, out);
-        session.currentDir(folder);
+        session.put(CallerPaths.FOLDER_VARIABLE, folder.toFile());
     }
 
     @AfterEach
@@ -316,5 +316,22 @@ class CommandsTest {
         Thread.currentThread().interrupt();
         assertThatThrownBy(() -> waiting.of(new CompletableFuture<>())).hasMessageStartingWith("interrupted");
         assertThat(Thread.interrupted()).isTrue();
+    }
+
+    @Test
+    void addRefusesTheNodesFilesUnderEveryNameBeforeItBegins() throws Exception {
+        for (String name : List.of("home/.data/identity.json", "home/.data/state/db", "tls/key.pem", "hard/a", "copy/a", "fine")) {
+            Files.createDirectories(folder.resolve(name).getParent());
+            Files.writeString(folder.resolve(name), name);
+        }
+        Files.createSymbolicLink(folder.resolve("soft"), folder.resolve("home/.data/state"));
+        Files.createLink(folder.resolve("hard/z"), folder.resolve("home/.data/state/db"));
+        Files.copy(folder.resolve("home/.data/identity.json"), folder.resolve("copy/z"));
+        for (String name : List.of(".", "home", "home/.data", "home/.data/state/db", "soft", "soft/db", "soft/../identity.json", "hard",
+                "copy", "tls", "tls/key.pem")) {
+            assertThatThrownBy(() -> session.execute("holdfast:add fine " + name), name).hasMessageContaining("may be published");
+        }
+        assertThatThrownBy(() -> session.execute("holdfast:add ''")).hasMessageContaining("empty word");
+        assertThat(cluster.calls).isEmpty();
     }
 }

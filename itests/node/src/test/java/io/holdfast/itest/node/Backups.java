@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** Backups and restores that are killed, and what must have become of them. */
 final class Backups {
@@ -62,8 +63,12 @@ final class Backups {
         }
     }
 
-    private static Path part(Path backup) {
-        return backup.resolveSibling(backup.getFileName() + ".part");
+    /** The folder of the unfinished backup, or an absent one. */
+    private static Path part(Path backup) throws IOException {
+        String prefix = backup.getFileName() + ".holdfast-";
+        try (Stream<Path> siblings = Files.list(backup.getParent())) {
+            return siblings.filter(p -> p.getFileName().toString().startsWith(prefix)).findAny().orElse(backup.resolveSibling(prefix));
+        }
     }
 
     /** The node was killed while it made one: it is whole, or it is none and says so. */
