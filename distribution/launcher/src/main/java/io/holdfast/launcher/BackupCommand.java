@@ -15,7 +15,7 @@ final class BackupCommand {
         if (line.rest().size() != 1 || line.rest().get(0).startsWith("-")) {
             throw new UsageException("backup: found " + line.rest() + ", expected a folder");
         }
-        return Offline.run(home, line, "backup " + Offline.word(Path.of(line.rest().get(0))), System.out, System.err);
+        return Offline.run(home, line, "backup " + ConsoleText.path(Path.of(line.rest().get(0))), System.out, System.err);
     }
 
     static int restore(Home home, CommandLine line) throws UsageException, StartException, IOException {
@@ -43,7 +43,7 @@ final class BackupCommand {
         try {
             Path staged = restoration.begin(backup.resolve("node").resolve("files"));
             try (DataFolder fresh = DataFolder.open(staged)) {
-                status = Offline.alone(home, fresh, line.logLevel(), "restore " + Offline.word(backup), System.out, System.err);
+                status = Offline.alone(home, fresh, line.logLevel(), "restore " + ConsoleText.path(backup), System.out, System.err);
             }
         } finally {
             if (status != 0) {

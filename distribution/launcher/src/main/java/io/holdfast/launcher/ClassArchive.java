@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -17,7 +18,8 @@ import java.util.stream.Stream;
  * file {@code .key} beside it says what it was made from; an archive without one is not used.
  */
 final class ClassArchive {
-    private static final String PREFIX = "classes-";
+    /** The names that the start script gives to an archive, its key, and the folder in which it is made. */
+    private static final Pattern NAMES = Pattern.compile("classes-\\d+\\.\\d+\\.\\d+.*-\\d.*\\.jsa(\\.key|\\.\\d+)?");
     private static final String KEY = ".key";
 
     private final Path file;
@@ -92,7 +94,7 @@ final class ClassArchive {
         for (Path other : archives(file.getParent())) {
             boolean own = other.equals(file) || other.equals(key(file));
             if (!own && (Files.isDirectory(other) || other.toString().contains(place) || isReplaced(other))) {
-                TrainingRun.delete(other);
+                WorkFolders.delete(other);
             }
         }
     }
@@ -115,15 +117,17 @@ final class ClassArchive {
     void removeOthersFrom(Path cache) throws IOException {
         for (Path old : archives(cache)) {
             if (!old.equals(file) && !old.equals(key(file))) {
-                TrainingRun.delete(old);
+                WorkFolders.delete(old);
             }
         }
-        TrainingRun.delete(cache.resolve("training"));
+        if (Files.exists(cache.resolve("training/cluster.lock"))) {
+            WorkFolders.delete(cache.resolve("training"));
+        }
     }
 
     private static List<Path> archives(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(f -> f.getFileName().toString().startsWith(PREFIX)).toList();
+            return files.filter(f -> NAMES.matcher(f.getFileName().toString()).matches()).toList();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.holdfast.launcher;
 
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -12,6 +13,7 @@ import java.io.PrintStream;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +25,7 @@ import java.util.List;
 final class ConsoleClient implements Closeable {
     /** System property: a person types and reads, so the console asks. */
     private static final String PROMPT = "holdfast.prompt";
+    private static final Path FOLDER = Path.of("").toAbsolutePath();
 
     private final SocketChannel channel;
     private final DataInputStream in;
@@ -38,25 +41,31 @@ final class ConsoleClient implements Closeable {
     record End(boolean told, int status) {
     }
 
+    /** {@code exec}: the first word is command text, and each later one is a literal argument. */
     static int exec(Path data, List<String> words) throws UsageException, StartException, IOException {
         if (words.isEmpty()) {
             throw new UsageException("exec: a command is missing");
         }
-        try (ConsoleClient client = connect(data)) {
-            return client.send(String.join(" ", words), System.out, System.err);
+        try (ConsoleClient client = connectInFolder(data)) {
+            return client.send(ConsoleText.command(words.get(0), words.subList(1, words.size())), System.out, System.err);
         }
     }
 
     /** {@code console}: ends as a shell would, with the status of the last command, unless a person has seen it. */
     static int interactive(Path data) throws StartException, IOException {
-        End end = serve(data, System.in, System.out, System.err);
+        End end = serve(data, System.in, System.out, System.err, Boolean.getBoolean(PROMPT));
         return Boolean.getBoolean(PROMPT) ? 0 : end.status();
     }
 
-    /** Sends the lines of a stream until its end or {@code exit}; a console that has come back is connected to again. */
-    static End serve(Path data, InputStream from, PrintStream to, PrintStream errors) throws StartException, IOException {
+    /**
+     * Sends the lines of a stream until its end or {@code exit}. Reconnects if the connection is lost.
+     *
+     * @param catchesCtrlC whether Ctrl-C during a command ends only that command
+     */
+    static End serve(Path data, InputStream from, PrintStream to, PrintStream errors, boolean catchesCtrlC)
+            throws StartException, IOException {
         BufferedReader lines = new BufferedReader(new InputStreamReader(from, Charset.defaultCharset()));
-        ConsoleClient client = connect(data);
+        ConsoleClient client = connectInFolder(data);
         int status = 0;
         try {
             for (String line = next(lines, to); line != null; line = next(lines, to)) {
@@ -64,10 +73,10 @@ final class ConsoleClient implements Closeable {
                     return new End(true, status);
                 }
                 try {
-                    client = client == null ? connect(data) : client;
-                    status = client.send(line, to, errors);
+                    client = client == null ? connectInFolder(data) : client;
+                    status = catchesCtrlC ? client.sendUntilCtrlC(line, to, errors) : client.send(line, to, errors);
                 } catch (StartException | IOException e) {
-                    errors.println("holdfast: " + e.getMessage());
+                    errors.println("holdfast: " + e.getMessage() + "; the next command starts a new session in " + FOLDER);
                     status = 1;
                     close(client);
                     client = null;
@@ -111,10 +120,27 @@ final class ConsoleClient implements Closeable {
         }
     }
 
+    /** Connects, and tells the node where relative paths start. */
+    private static ConsoleClient connectInFolder(Path data) throws StartException, IOException {
+        ConsoleClient client = connect(data);
+        ByteArrayOutputStream answer = new ByteArrayOutputStream();
+        try (PrintStream to = new PrintStream(answer, false, StandardCharsets.UTF_8)) {
+            client.send("#folder " + FOLDER.toUri().toASCIIString(), to, to);
+            if (answer.size() == 0 && client.send(ConsoleText.changeFolder(FOLDER), to, to) != 0) {
+                System.err.println("holdfast: this older node cannot enter " + FOLDER + ": relative paths start at its own working folder");
+            }
+            return client;
+        } catch (IOException e) {
+            client.close();
+            throw e;
+        }
+    }
+
     private static ConsoleClient connect(Path data) throws StartException {
         try {
             Path pointer = data.resolve("console.path");
-            Path socket = Files.exists(pointer) ? Path.of(Files.readString(pointer)) : data.resolve("console.sock");
+            String elsewhere = Files.isRegularFile(pointer) ? Files.readString(pointer) : "";
+            Path socket = elsewhere.endsWith("/console.sock") ? Path.of(elsewhere) : data.resolve("console.sock");
             SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
             channel.connect(UnixDomainSocketAddress.of(socket));
             return new ConsoleClient(channel);
@@ -123,10 +149,21 @@ final class ConsoleClient implements Closeable {
         }
     }
 
+    /** The interrupt closes the channel, and the node cancels the command of a client that has left. */
+    private int sendUntilCtrlC(String line, PrintStream to, PrintStream errors) throws IOException {
+        Runnable restore = Signals.divert("INT", Thread.currentThread()::interrupt);
+        try {
+            return send(line, to, errors);
+        } finally {
+            restore.run();
+            Thread.interrupted();
+        }
+    }
+
     /** Sends a line and prints the answer; gives its status. */
     private int send(String line, PrintStream to, PrintStream errors) throws IOException {
         try {
-            out.write((line.replace('\n', ' ') + "\n").getBytes(StandardCharsets.UTF_8));
+            out.write((line.replace('\n', ' ').replace('\r', ' ') + "\n").getBytes(StandardCharsets.UTF_8));
             byte[] buffer = new byte[32 * 1024];
             while (true) {
                 int kind = in.readUnsignedByte();
@@ -140,6 +177,8 @@ final class ConsoleClient implements Closeable {
                     default -> throw new IOException("the console's answer is not understood");
                 }
             }
+        } catch (ClosedChannelException e) {
+            throw new IOException("cancelled", e);
         } catch (EOFException e) {
             throw new IOException("the console has gone while it ran: " + line, e);
         }

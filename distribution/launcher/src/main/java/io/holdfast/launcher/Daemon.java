@@ -96,7 +96,7 @@ final class Daemon {
     private void console(Path data) {
         Thread thread = new Thread(() -> {
             try {
-                if (ConsoleClient.serve(data, System.in, System.out, System.err).told()) {
+                if (ConsoleClient.serve(data, System.in, System.out, System.err, false).told()) {
                     stop();
                 }
             } catch (StartException | IOException e) {

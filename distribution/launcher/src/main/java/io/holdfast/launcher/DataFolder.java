@@ -10,14 +10,18 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.regex.Pattern;
 
 /** The data folder, locked: one process at a time. */
 final class DataFolder implements AutoCloseable {
+    private static final Pattern FELIX_FILES = Pattern.compile("bundle\\d+|cache\\.lock");
+
     private final Path root;
     private final FileChannel channel;
 
@@ -45,8 +49,11 @@ final class DataFolder implements AutoCloseable {
                 channel.close();
                 throw new StartException("the data folder " + root + " is in use by another process" + (owner.isEmpty() ? "" : " (pid " + owner + ")"));
             }
-            channel.truncate(0);
-            channel.write(ByteBuffer.wrap(Long.toString(ProcessHandle.current().pid()).getBytes(StandardCharsets.US_ASCII)), 0);
+            // any other content is not ours, and the lock works without the pid
+            if (read(channel).matches("[0-9\\x00]*") && !Files.isSymbolicLink(lock)) {
+                channel.truncate(0);
+                channel.write(ByteBuffer.wrap(Long.toString(ProcessHandle.current().pid()).getBytes(StandardCharsets.US_ASCII)), 0);
+            }
             return new DataFolder(root, channel).recovered();
         } catch (IOException e) {
             throw new StartException("cannot lock " + lock + ": " + reason(e), e);
@@ -106,6 +113,15 @@ final class DataFolder implements AutoCloseable {
     /** What may be deleted at any time. */
     Path cache() {
         return root.resolve("cache");
+    }
+
+    /** The folder that Felix empties at each start: {@code cache/bundles}, or {@code cache/bundles.N} if that holds other files. */
+    Path bundleCache() throws IOException {
+        Path folder = cache().resolve("bundles");
+        for (int n = 1; Files.exists(folder, LinkOption.NOFOLLOW_LINKS) && !WorkFolders.holdsOnly(folder, FELIX_FILES); n++) {
+            folder = cache().resolve("bundles." + n);
+        }
+        return folder;
     }
 
     /** The file stays: to remove it would let two processes lock two files of the same name. */

@@ -175,7 +175,7 @@ final class Demo {
         for (DemoPeer peer : peers) {
             peer.awaitEnd();
         }
-        TrainingRun.delete(folder);
+        WorkFolders.delete(folder);
     }
 
     /** Ports that nobody has now: all are held until all are known, so that none is there twice. */

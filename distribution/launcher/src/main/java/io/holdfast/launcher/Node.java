@@ -1,5 +1,6 @@
 package io.holdfast.launcher;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -84,7 +85,7 @@ final class Node {
             // beside the configuration, which has a thread of its own
             framework.adapt(FrameworkWiring.class).resolveBundles(null);
             return awaitConfiguration() && raise(StartLevels.COMPLETE) && raise(StartLevels.LAST);
-        } catch (BundleException | IllegalStateException e) {
+        } catch (BundleException | IOException | IllegalStateException e) {
             if (stopping) {
                 LOG.debug("told to stop while starting: {}", e.toString());
                 return false;
@@ -143,7 +144,7 @@ final class Node {
 
     /** Waits for the framework's end; gives whether it has come. 0 waits for ever. */
     boolean await(long millis) throws InterruptedException {
-        return framework.waitForStop(millis).getType() != org.osgi.framework.FrameworkEvent.WAIT_TIMEDOUT;
+        return framework == null || framework.waitForStop(millis).getType() != org.osgi.framework.FrameworkEvent.WAIT_TIMEDOUT;
     }
 
     BundleContext context() {
@@ -163,14 +164,14 @@ final class Node {
         }
     }
 
-    private Map<String, Object> properties() {
+    private Map<String, Object> properties() throws IOException {
         Map<String, Object> p = new HashMap<>();
         p.put("holdfast.data", data.root().toString());
         p.put("holdfast.home", home.root().toString());
         p.put("holdfast.version", Home.VERSION);
         p.put("holdfast.bootstrap", bootstrap);
         p.put("holdfast.offline", Boolean.toString(offline));
-        p.put(Constants.FRAMEWORK_STORAGE, data.cache().resolve("bundles").toString());
+        p.put(Constants.FRAMEWORK_STORAGE, data.bundleCache().toString());
         // the cache never outlives the process: no state of an older version, another JVM or a console's "stop" comes back
         p.put(Constants.FRAMEWORK_STORAGE_CLEAN, Constants.FRAMEWORK_STORAGE_CLEAN_ONFIRSTINIT);
         p.put("felix.cache.locking", "false");

@@ -5,6 +5,8 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** Runs a console command on the data of a node: in the node itself when it runs, else in one that serves nobody, here. */
 final class Offline {
@@ -22,6 +24,9 @@ final class Offline {
         System.setProperty(Logging.DATA, data.root().toString());
         Logging.begin();
         Node node = Node.offline(home, data);
+        CountDownLatch stopped = new CountDownLatch(1);
+        Thread caller = Thread.currentThread();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> cancel(caller, stopped), "cancel"));
         try {
             if (!node.start()) {
                 throw new StartException("the pinset in " + data.root() + " cannot be opened; what is wrong is said above");
@@ -29,6 +34,19 @@ final class Offline {
             return send(data.root(), command, out, err);
         } finally {
             stop(node);
+            stopped.countDown();
+        }
+    }
+
+    /** On Ctrl-C, disconnects the caller from the console, and gives the command and the node time to clean up. */
+    private static void cancel(Thread caller, CountDownLatch stopped) {
+        if (stopped.getCount() > 0) {
+            caller.interrupt();
+            try {
+                stopped.await(STOP_MILLIS, TimeUnit.MILLISECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 
@@ -62,17 +80,14 @@ final class Offline {
     }
 
     private static void stop(Node node) {
+        // the interrupt that cancelled the command must not cut the stop short
+        Thread.interrupted();
         node.stop();
         try {
             node.await(STOP_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    /** The word for a path: a URI in quotes, so that nothing in it means anything to the console. */
-    static String word(Path path) {
-        return "'" + path.toAbsolutePath().normalize().toUri().toASCIIString().replace("'", "%27") + "'";
     }
 
     /** What has the console draw how far it is; empty when nobody looks. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -11,6 +12,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +30,9 @@ final class Restoration {
     static final String READY = "restore.ready";
     /** In what is ready: the folder for what was there, then what that is, a line each. */
     static final String PLAN = "plan";
+    /** The entries that a restore and its node create in {@link #NEW}. A folder with other entries is not ours. */
+    private static final Pattern STAGED = Pattern.compile(String.join("|", PIECES)
+            + "|plan|blocks|cache|deploy|cluster\\.lock|console\\.(sock|path)|identity\\.json\\.new|\\.holdfast-.*");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
 
     private final Path data;
@@ -38,13 +43,17 @@ final class Restoration {
 
     /** What the folder has that would be replaced. */
     List<String> there() {
-        return PIECES.stream().filter(p -> Files.exists(data.resolve(p))).toList();
+        return PIECES.stream().filter(p -> exists(data.resolve(p))).toList();
     }
 
     /** Begins with these files of the operator's. @return the folder to go on in */
     Path begin(Path files) throws IOException {
         Path folder = data.resolve(NEW);
-        TrainingRun.delete(folder);
+        for (Path needed : List.of(folder, data.resolve(READY))) {
+            if (exists(needed)) {
+                throw new IOException("restore: found " + needed + ", which no restore created, expected nothing there: move it away");
+            }
+        }
         Files.createDirectory(folder);
         for (String piece : PIECES) {
             if (Files.isRegularFile(files.resolve(piece))) {
@@ -58,7 +67,7 @@ final class Restoration {
     }
 
     void giveUp() throws IOException {
-        TrainingRun.delete(data.resolve(NEW));
+        discardStaged(data);
     }
 
     /** From now on these are the contents. @return where the old ones are */
@@ -67,7 +76,7 @@ final class Restoration {
         try (Stream<Path> made = Files.list(fresh)) {
             for (Path path : made.toList()) {
                 if (!PIECES.contains(path.getFileName().toString())) {
-                    TrainingRun.delete(path);
+                    WorkFolders.delete(path);
                 }
             }
         }
@@ -87,7 +96,7 @@ final class Restoration {
     static Path aside(Path data, List<String> pieces) throws IOException {
         Path aside = Files.createDirectories(data.resolve(asideName()));
         for (String piece : pieces) {
-            if (Files.exists(data.resolve(piece))) {
+            if (exists(data.resolve(piece))) {
                 rename(data.resolve(piece), aside.resolve(piece));
             }
         }
@@ -101,29 +110,47 @@ final class Restoration {
     /** Does what has been decided and not been done, and removes what has not been decided. */
     static void finish(Path data) throws IOException {
         // it may be as large as the pinset, and has the private key
-        TrainingRun.delete(data.resolve(NEW));
+        discardStaged(data);
         Path ready = data.resolve(READY);
-        if (!Files.exists(ready)) {
+        if (!exists(ready)) {
             return;
         }
-        if (Files.exists(ready.resolve(PLAN))) {
+        if (isPlan(ready.resolve(PLAN))) {
             List<String> plan = Files.readAllLines(ready.resolve(PLAN), StandardCharsets.UTF_8);
             Path aside = data.resolve(plan.get(0));
             for (String piece : plan.subList(1, plan.size())) {
                 // once one is aside, what has its name is the new one
-                if (!piece.isEmpty() && !Files.exists(aside.resolve(piece))) {
+                if (!piece.isEmpty() && !exists(aside.resolve(piece))) {
                     Files.createDirectories(aside);
                     rename(data.resolve(piece), aside.resolve(piece));
                 }
             }
             for (String piece : PIECES) {
-                if (Files.exists(ready.resolve(piece))) {
+                if (exists(ready.resolve(piece))) {
                     rename(ready.resolve(piece), data.resolve(piece));
                 }
             }
+            Files.delete(ready.resolve(PLAN));
         }
-        TrainingRun.delete(ready);
+        if (WorkFolders.isEmpty(ready)) {
+            Files.delete(ready);
+        }
         force(data);
+    }
+
+    private static boolean isPlan(Path file) throws IOException {
+        return Files.isRegularFile(file) && Files.readString(file, StandardCharsets.ISO_8859_1).startsWith("replaced-");
+    }
+
+    private static void discardStaged(Path data) throws IOException {
+        if (WorkFolders.holdsOnly(data.resolve(NEW), STAGED)) {
+            WorkFolders.delete(data.resolve(NEW));
+        }
+    }
+
+    /** A broken link counts too, because a rename would replace it. */
+    private static boolean exists(Path path) {
+        return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
     }
 
     /** Durable on return. */

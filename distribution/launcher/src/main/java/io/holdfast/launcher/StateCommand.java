@@ -1,14 +1,9 @@
 package io.holdfast.launcher;
 
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -55,21 +50,12 @@ final class StateCommand {
 
     /** All of it or nothing: a file that is cut off would import as a smaller pinset. */
     private int toFile(String command, Path file) throws StartException, IOException {
-        Path part = file.resolveSibling(file.getFileName() + ".part");
-        try (FileChannel channel = FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
-                PrintStream out = new PrintStream(new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16))) {
-            int status = Offline.run(home, line, command, out, System.err);
+        try (ExportFile export = new ExportFile(file)) {
+            int status = Offline.run(home, line, command, export.out(), System.err);
             if (status == 0) {
-                out.flush();
-                if (out.checkError()) {
-                    throw new StartException(part + " cannot be written");
-                }
-                channel.force(true);
-                Files.move(part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                export.commit();
             }
             return status;
-        } finally {
-            Files.deleteIfExists(part);
         }
     }
 
@@ -81,8 +67,9 @@ final class StateCommand {
             switch (word) {
                 // as IPFS Cluster's, which asks before it replaces what there is; nothing is replaced here
                 case "-f", "--force" -> { }
-                case "-rmin", "--rmin", "-rmax", "--rmax" -> options.append(' ').append(word.replace("--", "-")).append(' ').append(plain(value(word)));
-                case "-allocs", "--allocs", "--allocations" -> options.append(" --allocs ").append(plain(value(word)));
+                case "-rmin", "--rmin", "-rmax", "--rmax" ->
+                    options.append(' ').append(word.replace("--", "-")).append(' ').append(numberOrPeers(value(word)));
+                case "-allocs", "--allocs", "--allocations" -> options.append(" --allocs ").append(numberOrPeers(value(word)));
                 default -> {
                     if (file != null || word.startsWith("-")) {
                         throw unknown("import", word);
@@ -98,7 +85,7 @@ final class StateCommand {
         if (!Files.isRegularFile(file)) {
             throw new StartException("state import: there is no file " + file);
         }
-        return Offline.run(home, line, "import " + Offline.word(file) + options, System.out, System.err);
+        return Offline.run(home, line, "import " + ConsoleText.path(file) + options, System.out, System.err);
     }
 
     /** The node reads files: what comes through a pipe becomes one first. */
@@ -108,6 +95,8 @@ final class StateCommand {
         }
         Path folder = Files.createDirectories(line.data().resolve("cache"));
         Path spooled = Files.createTempFile(folder, "import", ".ndjson");
+        // for Ctrl-C
+        spooled.toFile().deleteOnExit();
         try {
             Files.copy(System.in, spooled, StandardCopyOption.REPLACE_EXISTING);
             return fromFile(spooled, options);
@@ -152,12 +141,11 @@ final class StateCommand {
         return words.remove();
     }
 
-    /** The console would take other characters for its own. */
-    private static String plain(String value) throws UsageException {
+    private static String numberOrPeers(String value) throws UsageException {
         if (!value.matches("[A-Za-z0-9,]+")) {
             throw new UsageException("state import: found " + value + ", expected a number or peer IDs");
         }
-        return value;
+        return ConsoleText.word(value);
     }
 
     private static UsageException unknown(String what, String word) {
