@@ -58,7 +58,7 @@ public final class Bitswap implements BlockExchange, ProtocolHandler {
 
     Bitswap(Members members, BitswapConfig config) {
         fetcher = new Fetcher(loop, members, this::sender);
-        server = new BlockServer(loop, sources, outgoing, rate, this::sender, this::isConnected);
+        server = new BlockServer(loop, members, sources, outgoing, rate, this::sender, this::isConnected);
         receiver = new MessageReceiver(loop, members, incoming, new MessageReceiver.Listener() {
             @Override
             public void heard(PeerId from) {

@@ -17,6 +17,6 @@ record ConsensusMembers(PeerId self, Part<Consensus> consensus) implements Membe
 
     @Override
     public CompletionStage<Boolean> isTrusted(PeerId peer) {
-        return consensus.call(c -> CompletableFuture.completedFuture(c.isTrusted(peer)));
+        return consensus.call(c -> c.checkTrust(peer));
     }
 }

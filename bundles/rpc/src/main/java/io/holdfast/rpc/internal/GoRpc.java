@@ -7,7 +7,6 @@ import io.holdfast.spi.host.HostException;
 import io.holdfast.spi.host.ProtocolHandler;
 import io.holdfast.spi.host.Stream;
 import io.holdfast.spi.node.Node;
-import io.holdfast.spi.part.Part;
 import io.holdfast.spi.part.Parts;
 import io.holdfast.spi.rpc.Outcome;
 import io.holdfast.spi.rpc.Rpc;
@@ -27,7 +26,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.osgi.service.component.ComponentServiceObjects;
 import org.osgi.service.component.annotations.Activate;
@@ -44,7 +42,7 @@ public final class GoRpc implements Rpc, ProtocolHandler {
     private static final long IDLE_SECONDS = 10;
 
     private final PeerId self;
-    private final Function<PeerId, ? extends CompletionStage<Boolean>> trust;
+    private final CallPolicy policy;
     private final Endpoints endpoints = new Endpoints();
     private final LocalCalls local;
     private final ThreadPoolExecutor pool;
@@ -54,18 +52,14 @@ public final class GoRpc implements Rpc, ProtocolHandler {
 
     @Activate
     public GoRpc(@Reference Node node, @Reference Parts parts) {
-        this(node.id(), trust(parts.part(Consensus.class)));
+        this(node.id(), new CallPolicy(node.id(), node.secret().isPresent(), parts.part(Consensus.class)));
     }
 
-    GoRpc(PeerId self, Function<PeerId, ? extends CompletionStage<Boolean>> trust) {
+    GoRpc(PeerId self, CallPolicy policy) {
         this.self = self;
-        this.trust = trust;
+        this.policy = policy;
         this.local = new LocalCalls(self, endpoints);
         this.pool = pool();
-    }
-
-    private static Function<PeerId, CompletionStage<Boolean>> trust(Part<Consensus> consensus) {
-        return peer -> consensus.call(c -> CompletableFuture.completedFuture(c.isTrusted(peer)));
     }
 
     /** Endpoints may wait for a disk, which the network must not. Its threads come with the first call, and go when there are none. */
@@ -119,7 +113,7 @@ public final class GoRpc implements Rpc, ProtocolHandler {
         if (isStopped) {
             return CompletableFuture.failedFuture(new IllegalStateException("the RPC has stopped"));
         }
-        return new ServerCall(stream, endpoints, trust, pool).run();
+        return new ServerCall(stream, endpoints, policy, pool).run();
     }
 
     private CompletionStage<Stream> open(PeerId peer, Duration limit) {

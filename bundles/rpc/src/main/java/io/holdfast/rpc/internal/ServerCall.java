@@ -4,7 +4,6 @@ import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Quote;
 import io.holdfast.model.msgpack.Msgpack;
-import io.holdfast.model.msgpack.MsgpackReader;
 import io.holdfast.model.msgpack.MsgpackWriter;
 import io.holdfast.spi.host.Stream;
 import io.holdfast.spi.rpc.RpcEndpoint.Handler;
@@ -18,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,17 +35,17 @@ final class ServerCall {
     private final Stream stream;
     private final PeerId caller;
     private final Endpoints endpoints;
-    private final Function<PeerId, ? extends CompletionStage<Boolean>> trust;
+    private final CallPolicy policy;
     private final Executor executor;
     private final Incoming in;
     private final CompletableFuture<Void> over = new CompletableFuture<>();
     private volatile ServiceId id;
 
-    ServerCall(Stream stream, Endpoints endpoints, Function<PeerId, ? extends CompletionStage<Boolean>> trust, Executor executor) {
+    ServerCall(Stream stream, Endpoints endpoints, CallPolicy policy, Executor executor) {
         this.stream = stream;
         this.caller = stream.connection().peer();
         this.endpoints = endpoints;
-        this.trust = trust;
+        this.policy = policy;
         this.executor = executor;
         this.in = new Incoming(stream);
     }
@@ -91,24 +89,22 @@ final class ServerCall {
             refuse(e.getMessage(), Response.SERVER);
             return;
         }
-        allowed(handler.method().access()).whenCompleteAsync((yes, e) -> guarded(() -> {
-            if (e != null) {
-                refuse(ClusterException.of(e).getMessage(), Response.SERVER);
-            } else if (yes) {
-                answer(handler);
-            } else {
-                LOG.debug("{} may not call {}", caller, asked.path());
-                refuse("client does not have permissions to call " + asked.path(), Response.AUTHORIZATION);
-            }
-        }), executor);
+        ifAllowed(policy.allowsMethod(caller, handler.method()), () -> answer(handler));
     }
 
-    private CompletionStage<Boolean> allowed(Access access) {
-        return switch (access) {
-            case OPEN -> CompletableFuture.completedFuture(true);
-            case TRUSTED -> trust.apply(caller);
-            case CLOSED -> CompletableFuture.completedFuture(false);
-        };
+    private void ifAllowed(CompletionStage<Boolean> decision, Runnable next) {
+        Executor thread = decision.toCompletableFuture().isDone() ? Runnable::run : executor;
+        decision.whenCompleteAsync((allowed, e) -> guarded(() -> {
+            if (e != null) {
+                // not SERVER: the caller would conclude that this peer lacks the method
+                refuse(ClusterException.of(e).getMessage(), Response.METHOD);
+            } else if (allowed) {
+                next.run();
+            } else {
+                LOG.debug("{} may not call {}", caller, id.path());
+                refuse("client does not have permissions to call " + id.path(), Response.AUTHORIZATION);
+            }
+        }), thread);
     }
 
     private void answer(Handler<?, ?> handler) {
@@ -136,7 +132,7 @@ final class ServerCall {
                 refuse(bad.getMessage(), Response.SERVER);
                 return;
             }
-            call(handler, argument);
+            ifAllowed(policy.allowsArgument(caller, handler.method(), argument), () -> call(handler, argument));
         }), executor);
     }
 

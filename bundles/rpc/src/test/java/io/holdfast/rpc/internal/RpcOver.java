@@ -1,15 +1,15 @@
 package io.holdfast.rpc.internal;
 
 import io.holdfast.model.PeerId;
+import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.host.Host;
 import io.holdfast.spi.host.ProtocolHandler;
 import io.holdfast.spi.rpc.Rpc;
 import io.holdfast.spi.rpc.RpcEndpoint;
+import io.holdfast.testkit.consensus.FakeConsensus;
+import io.holdfast.testkit.parts.TestParts;
 import io.holdfast.testkit.rpc.RpcPeer;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 
@@ -18,14 +18,15 @@ final class RpcOver implements RpcPeer {
     private final GoRpc rpc;
     private final Host host;
     private final Runnable stop;
-    private final Set<PeerId> trusted = ConcurrentHashMap.newKeySet();
+    final FakeConsensus consensus = new FakeConsensus();
+    final TestParts parts = new TestParts().with(Consensus.class, consensus);
     private final AtomicLong ids = new AtomicLong();
 
     /** @param handle registers a handler with the host */
     RpcOver(Host host, BiFunction<String, ProtocolHandler, AutoCloseable> handle, Runnable stop) {
         this.host = host;
         this.stop = stop;
-        rpc = new GoRpc(host.id(), peer -> CompletableFuture.completedFuture(trusted.contains(peer)));
+        rpc = new GoRpc(host.id(), new CallPolicy(host.id(), true, parts.part(Consensus.class)));
         rpc.addHost(host);
         handle.apply(Rpc.PROTOCOL, rpc);
     }
@@ -49,7 +50,7 @@ final class RpcOver implements RpcPeer {
 
     @Override
     public void trust(PeerId peer) {
-        trusted.add(peer);
+        consensus.addPeer(peer);
     }
 
     @Override

@@ -88,4 +88,14 @@ public interface Consensus extends Peered {
     default boolean isTrusted(PeerId peer) {
         return peers().contains(peer);
     }
+
+    /**
+     * Decides whether a request of this peer is served. Unlike {@link #isTrusted}, it may take a few seconds to learn of a member that has
+     * just joined. The default answers as {@link #isTrusted} does.
+     *
+     * @return fails with {@code NotReady} if the answer is unknown; the request must then be refused
+     */
+    default CompletionStage<Boolean> checkTrust(PeerId peer) {
+        return CompletableFuture.completedFuture(isTrusted(peer));
+    }
 }

@@ -2,5 +2,5 @@
  * How a change to the pinset becomes durable and agreed.
  */
 @org.osgi.annotation.bundle.Export
-@org.osgi.annotation.versioning.Version("1.4.0")
+@org.osgi.annotation.versioning.Version("1.5.0")
 package io.holdfast.spi.consensus;

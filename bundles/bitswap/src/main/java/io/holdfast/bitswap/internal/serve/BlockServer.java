@@ -3,11 +3,13 @@ package io.holdfast.bitswap.internal.serve;
 import io.holdfast.bitswap.internal.message.Message;
 import io.holdfast.bitswap.internal.transport.ByteBudget;
 import io.holdfast.bitswap.internal.transport.EventLoop;
+import io.holdfast.bitswap.internal.transport.Members;
 import io.holdfast.bitswap.internal.transport.MessageSender;
 import io.holdfast.bitswap.internal.transport.SendRate;
 import io.holdfast.model.Cid;
 import io.holdfast.model.PeerId;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -20,6 +22,7 @@ public final class BlockServer {
     final ByteBudget budget;
     final SendRate rate;
     final BiFunction<PeerId, Consumer<String>, MessageSender> senders;
+    private final Members members;
     private final Predicate<PeerId> isConnected;
     private final Map<PeerId, PeerAnswers> peers = new HashMap<>();
 
@@ -28,9 +31,10 @@ public final class BlockServer {
      * @param senders     makes a sender to a peer, which tells when the peer is lost
      * @param isConnected of a peer that is not, the wants are forgotten
      */
-    public BlockServer(EventLoop loop, Sources sources, ByteBudget budget, SendRate rate,
+    public BlockServer(EventLoop loop, Members members, Sources sources, ByteBudget budget, SendRate rate,
             BiFunction<PeerId, Consumer<String>, MessageSender> senders, Predicate<PeerId> isConnected) {
         this.loop = loop;
+        this.members = members;
         this.sources = sources;
         this.budget = budget;
         this.rate = rate;
@@ -63,13 +67,24 @@ public final class BlockServer {
         });
     }
 
-    /** A source has got this block: whoever waits for it gets it. */
+    /** Sends a new block to the members that wait for it. */
     public void arrived(Cid cid) {
-        for (PeerAnswers answers : peers.values()) {
-            if (answers.requests.arrived(cid)) {
-                answers.answer();
+        for (Map.Entry<PeerId, PeerAnswers> entry : List.copyOf(peers.entrySet())) {
+            if (entry.getValue().requests.arrived(cid)) {
+                answerIfMember(entry.getKey(), entry.getValue());
             }
         }
+    }
+
+    /** A want has no time limit, so the peer may have been removed since it asked. */
+    private void answerIfMember(PeerId peer, PeerAnswers answers) {
+        loop.when(members.isTrusted(peer), (isTrusted, e) -> {
+            if (isTrusted != null && isTrusted) {
+                answers.answer();
+            } else if (peers.remove(peer, answers)) {
+                answers.close();
+            }
+        });
     }
 
     /** Ends it all. */

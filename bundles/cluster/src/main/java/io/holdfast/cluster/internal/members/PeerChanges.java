@@ -101,10 +101,20 @@ public final class PeerChanges {
         members.addAll(id.clusterPeers() == null ? List.of() : id.clusterPeers());
         keep(id.addresses());
         keep(id.clusterPeersAddresses());
-        // it is a member already: that changes nothing, and says whether changes are taken now, before this peer gives up what it has
-        return plain(peers.call(peer, RpcMethods.CONSENSUS_ADD_PEER, peer)).thenCompose(
+        return checkTakesMembers(peer).thenCompose(
                 v -> members.contains(self) ? CompletableFuture.completedFuture(null) : forget.get()).thenCompose(
                         v -> consensus.call(c -> c.join(members, () -> plain(peers.call(peer, RpcMethods.CLUSTER_PEER_ADD, self, JOIN)))));
+    }
+
+    /** Asks a member to add itself, which changes nothing. The answer comes before this peer gives up its pinset. */
+    private CompletionStage<Void> checkTakesMembers(PeerId member) {
+        return peers.call(member, RpcMethods.CONSENSUS_ADD_PEER, member).exceptionally(e -> {
+            if (Peers.failure(e).reason() == RpcException.Reason.NOT_AUTHORIZED) {
+                throw new ClusterException.Refused(
+                        member + " accepts no new members: expected a member of a raft cluster that has a secret");
+            }
+            throw plain(e);
+        });
     }
 
     private void keep(List<Multiaddr> addresses) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -34,6 +35,8 @@ final class ClusterTies {
     private final MemberRequests requests;
     private final Queue<CompletableFuture<Void>> waiting = new ConcurrentLinkedQueue<>();
     private ClusterId written = ClusterId.NONE;
+    /** The members of the cluster that this peer is joining. They may call it before its log names them. */
+    private volatile Set<PeerId> joining = Set.of();
     private volatile ClusterException.NotReady stopped;
 
     ClusterTies(PeerId self, GuardedRaft raft, Forwarding route, Circle circle, RaftFolder folder, RaftSettings settings, LongSupplier nanoTime,
@@ -49,7 +52,13 @@ final class ClusterTies {
 
     /** Gets in touch with these, who are to make this peer a member: until the log tells who they are, or the attempt is given up. */
     void approach(Collection<PeerId> members) {
+        joining = Set.copyOf(members);
         members.forEach(p -> circle.invite(p, MemberRequests.LONGEST.multipliedBy(2)));
+    }
+
+    /** Whether this peer is joining the cluster of that member. */
+    boolean isJoining(PeerId member) {
+        return joining.contains(member);
     }
 
     /** As {@link io.holdfast.spi.consensus.Consensus#addPeer}. */
@@ -95,6 +104,9 @@ final class ClusterTies {
     void look(boolean isReady) {
         requests.tick();
         identify();
+        if (raft.isMember()) {
+            joining = Set.of();
+        }
         for (CompletableFuture<Void> next = isReady ? waiting.poll() : null; next != null; next = waiting.poll()) {
             CompletableFuture<Void> ready = next;
             answers.execute(() -> ready.complete(null));

@@ -196,8 +196,8 @@ final class Forwarding implements Route, Receiver {
             case COMMAND -> command(message.getSrc(), number, () -> raft.setAsync(rest, 0, rest.length, false, null));
             case NUMBERED -> command(message.getSrc(), number, () -> numbered(ByteBuffer.wrap(rest)));
             case KNOWS -> knowing.put(Member.peer(Member.of(message.getSrc())), rest.length == 0 ? NUMBERS : rest[0]);
-            case ADD -> limited(raft.add(text(rest))).whenComplete((v, e) -> answer(message.getSrc(), number, NO_ENTRY, e));
-            case REMOVE -> raft.remove(text(rest)).whenComplete((v, e) -> answer(message.getSrc(), number, NO_ENTRY, e));
+            case ADD -> command(message.getSrc(), number, () -> limited(raft.add(text(rest))).thenApply(v -> NO_ENTRY));
+            case REMOVE -> removeFor(message.getSrc(), number, text(rest));
             default -> {
                 Sent s = sent.remove(number);
                 if (s != null) {
@@ -207,7 +207,17 @@ final class Forwarding implements Route, Receiver {
         }
     }
 
-    /** Only members change the pinset: who has been removed may not know it yet. */
+    /** A leaving peer may repeat its request after its removal. */
+    private void removeFor(Address from, long number, String peer) {
+        String name = Member.of(from);
+        if (name != null && Member.peer(name).equals(peer)) {
+            raft.remove(peer).whenComplete((v, e) -> answer(from, number, NO_ENTRY, e));
+        } else {
+            command(from, number, () -> raft.remove(peer).thenApply(v -> NO_ENTRY));
+        }
+    }
+
+    /** Only members change the pinset or the membership. A removed peer may not know of its removal yet. */
     private void command(Address from, long number, Supplier<CompletableFuture<byte[]>> proposal) {
         String name = Member.of(from);
         if (name != null && raft.peers().contains(Member.peer(name))) {

@@ -53,6 +53,7 @@ public final class RaftConsensus implements Consensus {
     private final Node node;
     private final Seat seat;
     private final Barriers barriers = new Barriers(() -> submit(null));
+    private final MemberCheck memberCheck = new MemberCheck(this::isTrusted, this::catchUp);
     private final List<PinsetListener> listeners = new CopyOnWriteArrayList<>();
     private AutoCloseable watching = () -> { };
 
@@ -217,10 +218,23 @@ public final class RaftConsensus implements Consensus {
         return p == null ? Optional.of(seat.why().getMessage()) : p.obstacle();
     }
 
-    /** Whoever has the secret, as with IPFS Cluster's raft; without a secret only members. */
+    /** Trusts only members. IPFS Cluster's raft differs: it trusts every peer that has the secret. */
     @Override
     public boolean isTrusted(PeerId other) {
-        return node.secret().isPresent() || peers().contains(other);
+        RaftPeer p = seat.peer();
+        return peers().contains(other) || p != null && p.ties().isJoining(other);
+    }
+
+    @Override
+    public CompletionStage<Boolean> checkTrust(PeerId other) {
+        RaftPeer p = seat.peer();
+        return p == null || p.leads() ? CompletableFuture.completedFuture(isTrusted(other)) : memberCheck.check(other);
+    }
+
+    /** Does not wait for an election, because a waiting call delays a stop of this consensus. */
+    private CompletionStage<Void> catchUp() {
+        return leader().isPresent() ? waitForSync()
+                : CompletableFuture.failedFuture(new ClusterException.NotReady("there is no leader", RETRY_AFTER));
     }
 
     /** Whether this peer is the one that leads. */
