@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.osgi.framework.ServiceReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -128,6 +129,16 @@ final class Candidates<T> {
         return required.isEmpty() ? ranked() : usable(required);
     }
 
+    /** The best usable service that passes the filter, whatever is chosen or configured; null if there is none. */
+    synchronized ServiceReference<T> best(Predicate<ServiceReference<T>> filter) {
+        return all.stream().filter(r -> filter.test(r) && able(r)).findFirst().orElse(null);
+    }
+
+    /** The chosen variant, else the configured one; empty if there is neither. */
+    synchronized String wanted() {
+        return chosen == null ? configured : chosen;
+    }
+
     /** The only variant that may serve; empty if the ranking decides. */
     private String required() {
         for (String wanted : List.of(chosen == null ? "" : chosen, configured)) {
@@ -139,7 +150,7 @@ final class Candidates<T> {
     }
 
     private ServiceReference<T> usable(String variant) {
-        return all.stream().filter(r -> Variants.variant(r).equals(variant) && able(r)).findFirst().orElse(null);
+        return best(r -> Variants.variant(r).equals(variant));
     }
 
     /** The variant that must serve but is not registered; empty if there is none. */

@@ -1,6 +1,7 @@
 package io.holdfast.parts.internal;
 
 import io.holdfast.model.ClusterException;
+import io.holdfast.spi.node.ConfigurationCheck;
 import io.holdfast.spi.node.Node;
 import io.holdfast.spi.part.Part;
 import io.holdfast.spi.part.PartView;
@@ -30,8 +31,9 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Modified;
 
 /** Follows the services of the replaceable interfaces and keeps a slot for each. */
-@Component(service = Parts.class, immediate = true, configurationPid = "io.holdfast.use")
-public final class PartsService implements Parts {
+@Component(service = {Parts.class, ConfigurationCheck.class}, immediate = true, configurationPid = PartsService.PID)
+public final class PartsService implements Parts, ConfigurationCheck {
+    static final String PID = "io.holdfast.use";
     private static final Duration WAIT = Duration.ofSeconds(10);
     private static final Duration DRAIN = Duration.ofSeconds(5);
     /** Framework property: nothing is chosen before this start level is reached, so that a start is not a chain of swaps. */
@@ -57,6 +59,7 @@ public final class PartsService implements Parts {
     public void start() throws InvalidSyntaxException {
         Path data = Path.of(context.getProperty(Node.DATA) == null ? "." : context.getProperty(Node.DATA));
         slots.put("state", new StateSlot(context, timing(), new StateAuthority(data.resolve("state").resolve("serving"))));
+        slots.put("consensus", new ConsensusSlot(context, timing(), new RaftMembership(data)));
         slots.put("tracker", new TrackerSlot(context, timing(), part(State.class)));
         configure();
         context.addFrameworkListener(levels);
@@ -88,6 +91,18 @@ public final class PartsService implements Parts {
     private boolean reached(String property) {
         String level = context.getProperty(property);
         return level == null || context.getBundle(0).adapt(FrameworkStartLevel.class).getStartLevel() >= Integer.parseInt(level);
+    }
+
+    /** Refuses an edit that changes the consensus to one that must not serve. */
+    @Override
+    public void check(Map<String, Map<String, Object>> next) {
+        String name = PartKind.CONSENSUS.text();
+        String variant = next.getOrDefault(PID, Map.of()).get(name) instanceof String text ? text : "";
+        if (!variant.equals(configured(name, PartKind.CONSENSUS)) && slots.get(name) instanceof ConsensusSlot slot) {
+            slot.refusal(variant).ifPresent(why -> {
+                throw new IllegalArgumentException(why);
+            });
+        }
     }
 
     @Modified

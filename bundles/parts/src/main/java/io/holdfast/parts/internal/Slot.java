@@ -127,7 +127,7 @@ class Slot<T> implements Part<T> {
 
     /** Why nothing serves, for the message; empty when there is nothing to add. */
     String reason() {
-        String awaited = candidates.awaited();
+        String awaited = awaited();
         return awaited.isEmpty() ? "" : ": '" + awaited + "' is not there. Put its jar into deploy/ or start its bundle" + alternative();
     }
 
@@ -147,7 +147,7 @@ class Slot<T> implements Part<T> {
         if (!timing.started()) {
             return;
         }
-        String why = current == null && !candidates.awaited().isEmpty() ? reason() : "";
+        String why = current == null && !awaited().isEmpty() ? reason() : "";
         if (why.isEmpty()) {
             candidates.tellOfMissing();
         } else if (!why.equals(reported)) {
@@ -213,12 +213,12 @@ class Slot<T> implements Part<T> {
 
     /** The serving service goes: the next one takes over where there is one that may, else callers wait. */
     void leave(Holder<T> old) {
-        leave(old, candidates.best());
+        leave(old, best());
     }
 
     void leave(Holder<T> old, ServiceReference<T> next) {
         if (next == null || shuttingDown() || !open(next, old)) {
-            if (!shuttingDown() && candidates.awaited().isEmpty()) {
+            if (!shuttingDown() && awaited().isEmpty()) {
                 LOG.info("{}: {} is leaving; calls wait for the next", name, Variants.describe(old.ref));
             }
             stopServing(old);
@@ -262,6 +262,16 @@ class Slot<T> implements Part<T> {
         }
     }
 
+    /** The service that should serve; null if none may. Called under the switching lock. */
+    ServiceReference<T> best() {
+        return candidates.best();
+    }
+
+    /** The variant that must serve but is not registered; empty if there is none. */
+    String awaited() {
+        return candidates.awaited();
+    }
+
     Holder<T> current() {
         return current;
     }
@@ -273,7 +283,7 @@ class Slot<T> implements Part<T> {
         }
         switching.lock();
         try {
-            while (!settle(candidates.best())) {
+            while (!settle(best())) {
                 continue;
             }
             reportMissing();

@@ -29,6 +29,7 @@ abstract class MemberRaft extends SerialRaft {
     private final MemberChange change = new MemberChange(this);
     private volatile List<String> peers = List.of();
     private volatile boolean member;
+    private volatile boolean founded;
     private volatile ClusterId cluster = ClusterId.NONE;
     private Members told = Members.NONE;
     private boolean toldRemoved;
@@ -124,6 +125,11 @@ abstract class MemberRaft extends SerialRaft {
     /** Whether this peer, with its log, is a member now; a founder before there are logs, too. Waits for nothing. */
     boolean isMember() {
         return member;
+    }
+
+    /** Whether the founders have met. Waits for nothing. */
+    boolean isFounded() {
+        return founded;
     }
 
     private boolean isIn(Members now) {
@@ -226,6 +232,7 @@ abstract class MemberRaft extends SerialRaft {
         internal_state.setMembers(now.names());
         peers = now.names().stream().map(Member::peer).distinct().toList();
         majority = now.majority();
+        founded = now.isBound();
         member = isIn(now);
         Members founding = membership.founding();
         cluster = founding == null ? cluster : ClusterId.of(founding.encode());

@@ -112,6 +112,24 @@ final class RaftFolder {
         write(folder.resolve(CLUSTER), id + "\n");
     }
 
+    /** A new writer for the list of members. Use it only while the log is open. */
+    PeersFile peersFile() {
+        return new PeersFile(folder);
+    }
+
+    /** Lists the members of a cluster's log that has no such list yet. */
+    void addPeersFile() throws IOException {
+        if (peersFile().exists() || !Files.exists(folder.resolve(CLUSTER))) {
+            return;
+        }
+        take();
+        try (RaftLog log = RaftLog.open(folder)) {
+            peersFile().update(MemberRaft.membersIn(log).current().peers());
+        } finally {
+            release();
+        }
+    }
+
     private synchronized void take() throws IOException {
         lock = FolderLock.take(folder, WAIT);
     }
@@ -152,6 +170,8 @@ final class RaftFolder {
             long left = left();
             if (position > log.lastAppended() || left >= 0 && position != left) {
                 if (!isAlone(self, members, log)) {
+                    // this peer has split off already, so the consensus that changed its pinset may go on
+                    peersFile().update(List.of());
                     throw new IllegalStateException("the pinset stands at change " + position + ", but " + log + (left < 0 ? ""
                             : ", and raft left it at " + left) + ": it was changed without raft. Let a peer whose init_peerset is empty begin"
                             + " with its pinset; any other must begin with none (remove its state and its raft folder)");
@@ -285,7 +305,7 @@ final class RaftFolder {
     }
 
     /** Whole or not at all, and durable. */
-    private static void write(Path file, String text) throws IOException {
+    static void write(Path file, String text) throws IOException {
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         try (FileChannel out = FileChannel.open(fresh, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
             ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));

@@ -48,6 +48,7 @@ final class RaftPeer {
     private static final LongSupplier CLOCK = System::nanoTime;
 
     private final RaftFolder folder;
+    private final PeersFile peersFile;
     private final State state;
     private final Applied applied = new Applied();
     private final ClusterRaft raft;
@@ -65,6 +66,7 @@ final class RaftPeer {
     private final ExecutorService life = thread("channel");
     private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor(r -> new Thread(r, "holdfast-consensus-raft-watch"));
     private volatile boolean stopping;
+    private volatile boolean removed;
     // what ended it; null while it goes on
     private volatile String failure;
     private volatile Consumer<String> onFailure = why -> { };
@@ -81,6 +83,7 @@ final class RaftPeer {
     RaftPeer(PeerId self, RaftSettings settings, RaftFolder folder, RaftLog log, List<String> members, Host host, Whiteboard whiteboard,
             State state, PinsetListener told) throws Exception {
         this.folder = folder;
+        this.peersFile = folder.peersFile();
         this.state = state;
         this.whiteboard = whiteboard;
         LazyLog.use();
@@ -170,6 +173,7 @@ final class RaftPeer {
             proposals.expire();
             changes.tick();
             watch.look();
+            recordMembers();
             ties.look(isReady());
             links.tidy();
             if (raft.isBehind()) {
@@ -177,6 +181,18 @@ final class RaftPeer {
             }
         } catch (RuntimeException e) {
             LOG.error("raft's watch: {}", e.getMessage(), e);
+        }
+    }
+
+    /** Brings the {@link PeersFile} up to date. A leaving peer keeps its list until its removal is committed. */
+    synchronized void recordMembers() {
+        if (removed) {
+            peersFile.update(List.of());
+        } else if (isMember() && isFounded()) {
+            peersFile.update(raft.peers());
+        } else if (!peersFile.exists()) {
+            // only a folder of version 0.1.0 lacks the file
+            peersFile.update(List.of());
         }
     }
 
@@ -267,7 +283,7 @@ final class RaftPeer {
 
     /** Whether the members have logs: an agreed founding, not only a configured one. */
     boolean isFounded() {
-        return raft.current().isBound();
+        return raft.isFounded();
     }
 
     ClusterTies ties() {
@@ -281,6 +297,7 @@ final class RaftPeer {
     /** Calls this, once, when this peer was a member and is none any more; must not block. Then it should be stopped. */
     void onRemoved(Runnable listener) {
         raft.onRemoved(() -> {
+            removed = true;
             ties.removed();
             listener.run();
         });
@@ -351,6 +368,7 @@ final class RaftPeer {
             snapshots.takeNoMore();
             channel.close();
             snapshots.stop();
+            recordMembers();
             noteWhereItLeft();
         } finally {
             closeLog();

@@ -45,7 +45,6 @@ final class Seat {
 
     private final Node node;
     private final RaftSettings settings;
-    private final RaftFolder folder;
     private final Host host;
     private final Whiteboard whiteboard;
     private final State state;
@@ -53,6 +52,7 @@ final class Seat {
     private final ExecutorService thread = Executors.newSingleThreadExecutor(r -> new Thread(r, "holdfast-consensus-raft-seat"));
     private volatile RaftPeer peer;
     private volatile String why = STOPPED;
+    private RaftFolder folder;
     private boolean stopped;
     private final ReopenDelay reopenDelay = new ReopenDelay(System::nanoTime);
 
@@ -63,7 +63,6 @@ final class Seat {
         this.whiteboard = whiteboard;
         this.state = state;
         this.told = told;
-        folder = new RaftFolder(node.data().resolve(settings.folder()), settings.backups());
     }
 
     /** Who takes part; null = nobody, see {@link #why}. */
@@ -77,6 +76,7 @@ final class Seat {
 
     /** Opens the log there is, or founds, unless this peer is to join. */
     synchronized void start() throws Exception {
+        folder = new RaftFolder(LogLocation.choose(node.data(), settings.folder()), settings.backups());
         boolean joins = folder.isNew() && !node.bootstrap().isEmpty();
         List<String> founders = joins ? List.of() : folder.members(configured());
         if (joins || founders.isEmpty() && folder.isEmpty()) {
