@@ -32,6 +32,7 @@ final class MetricTable {
     private final Map<PeerId, Long> members = new ConcurrentHashMap<>();
     /** Members once: what they say counts when they have joined again. */
     private final Set<PeerId> former = ConcurrentHashMap.newKeySet();
+    private final PeerId self;
     private final Clock clock;
     private final LongSupplier nanoTime;
     private final long begun;
@@ -39,7 +40,8 @@ final class MetricTable {
     /** @param until by {@code nanoTime} */
     record Entry(Metric metric, long until) {}
 
-    MetricTable(Clock clock, LongSupplier nanoTime) {
+    MetricTable(PeerId self, Clock clock, LongSupplier nanoTime) {
+        this.self = self;
         this.clock = clock;
         this.nanoTime = nanoTime;
         this.begun = nanoTime.getAsLong();
@@ -56,7 +58,10 @@ final class MetricTable {
             }
             return;
         }
-        if (lifetime <= 0 || former.contains(said.peer()) || peers.size() >= MOST_PEERS && !peers.containsKey(said.peer())) {
+        // a non-member may be about to join, so its metrics are kept; they do not show, and displace no member's
+        boolean isMember = said.peer().equals(self) || members.containsKey(said.peer());
+        boolean hasRoom = isMember || peers.size() < MOST_PEERS || peers.containsKey(said.peer());
+        if (lifetime <= 0 || former.contains(said.peer()) || !hasRoom) {
             return;
         }
         Map<String, Entry> known = peers.computeIfAbsent(said.peer(), p -> new ConcurrentHashMap<>());
@@ -64,7 +69,9 @@ final class MetricTable {
             Metric kept =
                     new Metric(said.name(), said.peer(), said.value(), now + lifetime, true, said.weight(), said.partitionable(), now);
             known.put(said.name(), new Entry(kept, nanoTime.getAsLong() + lifetime));
-            names.add(said.name());
+            if (isMember) {
+                names.add(said.name());
+            }
         }
     }
 
@@ -121,6 +128,7 @@ final class MetricTable {
     /** Forgets who is no member any more, or is none and says nothing. */
     void follow(Collection<PeerId> now) {
         now.forEach(peer -> members.putIfAbsent(peer, nanoTime.getAsLong()));
+        now.forEach(peer -> names.addAll(peers.getOrDefault(peer, Map.of()).keySet()));
         members.keySet().stream().filter(peer -> !now.contains(peer)).forEach(peer -> {
             former.add(peer);
             peers.remove(peer);

@@ -96,7 +96,7 @@ public final class PubSubMonitor implements Monitor, RpcEndpoint, ConnectionList
         this.clock = clock;
         this.nanoTime = nanoTime;
         this.members = List.of(self);
-        this.metrics = new MetricTable(clock, nanoTime);
+        this.metrics = new MetricTable(self, clock, nanoTime);
         this.alerts = new Alerts(metrics, clock);
         this.informers = new InformerRounds(nanoTime, this::tell, this::withdraw);
         this.inquiries = new Inquiries(metrics, nanoTime);
@@ -168,11 +168,7 @@ public final class PubSubMonitor implements Monitor, RpcEndpoint, ConnectionList
 
     private void tick() {
         try {
-            consensus.call(c -> CompletableFuture.completedFuture(c.peers())).thenAccept(now -> {
-                members = now;
-                metrics.follow(now);
-                gone.keySet().retainAll(now);
-            });
+            refreshMembers();
             informers.read(false);
             inquiries.ask(members.stream().filter(p -> !p.equals(self)).toList());
             if (areHeard(members)) {
@@ -186,6 +182,24 @@ public final class PubSubMonitor implements Monitor, RpcEndpoint, ConnectionList
         } catch (RuntimeException e) {
             LOG.warn("could not look after the members: {}", e.toString());
         }
+    }
+
+    private void refreshMembers() {
+        consensus.call(c -> CompletableFuture.completedFuture(c.peers())).thenAccept(this::follow);
+    }
+
+    private void follow(List<PeerId> now) {
+        boolean wasAlone = isAlone();
+        members = now;
+        metrics.follow(now);
+        gone.keySet().retainAll(now);
+        if (wasAlone && !isAlone()) {
+            own().forEach(this::broadcast);
+        }
+    }
+
+    private boolean isAlone() {
+        return members.stream().allMatch(self::equals);
     }
 
     private void received(Message message) {
@@ -215,6 +229,13 @@ public final class PubSubMonitor implements Monitor, RpcEndpoint, ConnectionList
 
     private void publish(Metric metric) {
         metrics.heard(metric);
+        // with crdt, IPFS Cluster takes every publisher for a member and allocates pins to it
+        if (!isAlone()) {
+            broadcast(metric);
+        }
+    }
+
+    private void broadcast(Metric metric) {
         PubSub to;
         synchronized (this) {
             to = pubSub;
@@ -320,6 +341,7 @@ public final class PubSubMonitor implements Monitor, RpcEndpoint, ConnectionList
 
     @Override
     public CompletionStage<Void> publish() {
+        refreshMembers();
         return informers.read(true).minimalCompletionStage();
     }
 }

@@ -37,6 +37,7 @@ class PubSubMonitorTest {
     /** By the time since the machine's start, as Java has it on Linux. */
     private final AtomicLong nanos = new AtomicLong(Duration.ofDays(1).toNanos());
     private final List<Consumer<PubSub.Message>> subscribers = new CopyOnWriteArrayList<>();
+    private final FakeConsensus consensus = new FakeConsensus(A, B);
     private final List<PubSubMonitor> open = new ArrayList<>();
 
     private final class Network implements PubSub {
@@ -83,7 +84,7 @@ class PubSubMonitorTest {
     }
 
     private PubSubMonitor monitor(PeerId self, Instant clock) {
-        TestParts parts = new TestParts().with(Consensus.class, new FakeConsensus(A, B));
+        TestParts parts = new TestParts().with(Consensus.class, consensus);
         PubSubMonitor monitor = new PubSubMonitor(self, parts, Duration.ofSeconds(1), Clock.fixed(clock, ZoneOffset.UTC), nanos::get);
         monitor.addPubSub(new Network(self));
         open.add(monitor);
@@ -123,7 +124,7 @@ class PubSubMonitorTest {
         until(() -> assertThat(b.latest("freespace")).extracting(Metric::value).containsExactly("5"));
         until(() -> assertThat(b.silence(A)).isEmpty());
         assertThat(a.latest("freespace")).extracting(Metric::peer).containsExactly(A);
-        assertThat(b.names()).containsExactly("freespace", "ping");
+        until(() -> assertThat(b.names()).containsExactly("freespace", "ping"));
         open.remove(a);
         a.stop();
         nanos.addAndGet(Duration.ofSeconds(31).toNanos());
@@ -179,13 +180,16 @@ class PubSubMonitorTest {
     @Test
     void whatCannotBeReadOrDoesNotCountIsLeftOut() {
         PubSubMonitor b = monitor(B, NOW);
+        b.start();
+        say(A, "sound");
+        until(() -> assertThat(b.names()).containsExactly("sound"));
         new Network(A).publish("monitor.metrics", new byte[] {1, 2, 3});
         long now = NOW.toEpochMilli() * 1_000_000;
         for (Metric bad : List.of(new Metric("x", A, "", now - 1, true, 0, false, 0),
                 new Metric("x", A, "", now + 1_000_000_000, false, 0, false, 0))) {
             new Network(A).publish("monitor.metrics", Msgpack.METRIC.encode(bad));
         }
-        assertThat(b.names()).isEmpty();
+        assertThat(b.names()).containsExactly("sound");
     }
 
     @Test
@@ -217,5 +221,41 @@ class PubSubMonitorTest {
         assertThat(a.silence(B)).contains(Duration.ofMinutes(3));
         assertThat(a.silence(A)).isEmpty();
         publish(a);
+    }
+
+    private void say(PeerId peer, String name) {
+        Metric metric = new Metric(name, peer, "1", Duration.ofMinutes(1).toNanos(), true, 0, false, 1);
+        new Network(peer).publish("monitor.metrics", Msgpack.METRIC.encode(metric));
+    }
+
+    @Test
+    void aLonePeerKeepsItsMetricsToItselfUntilAnotherJoins() {
+        List<PubSub.Message> sent = new CopyOnWriteArrayList<>();
+        subscribers.add(sent::add);
+        consensus.rmPeer(B);
+        PubSubMonitor a = monitor(A, NOW);
+        a.addInformer(new Says(Reading.amount("freespace", 5)));
+        publish(a);
+        assertThat(a.latest("freespace")).hasSize(1);
+        assertThat(sent).isEmpty();
+
+        consensus.addPeer(B);
+        a.start();
+        until(() -> assertThat(sent).extracting(m -> Msgpack.METRIC.decode(m.data()).name()).contains("freespace"));
+    }
+
+    @Test
+    void metricsOfANonMemberShowOnlyAfterItJoins() {
+        consensus.rmPeer(B);
+        PubSubMonitor a = monitor(A, NOW);
+        say(B, "freespace");
+        publish(a);
+        assertThat(a.names()).isEmpty();
+        assertThat(a.latest("freespace")).isEmpty();
+
+        consensus.addPeer(B);
+        publish(a);
+        assertThat(a.names()).containsExactly("freespace");
+        assertThat(a.latest("freespace")).hasSize(1);
     }
 }
