@@ -115,12 +115,12 @@ final class ConfigLoop {
             LOG.error("{} has changed, but cannot be used; the node goes on as before: {}", ConfigFiles.SERVICE, e.getMessage());
             return;
         }
-        boolean sameSections = live.said().equals(running.said());
+        boolean sameReport = live.said().equals(running.said()) && Sections.remarks(live).equals(Sections.remarks(running));
         running = live;
         List<String> touched = new ArrayList<>(sink.publish(properties));
         touched.addAll(plugins.apply(live.section(Schema.PLUGINS)));
         node.rename(peername(live));
-        if (!sameSections) {
+        if (!sameReport) {
             report();
         }
         LOG.info("{} has changed: {}", ConfigFiles.SERVICE, touched.isEmpty() ? "nothing that a component reads" : "updated " + touched);
