@@ -66,6 +66,9 @@ public final class Explanation {
         String origin = variables.entrySet().stream().filter(v -> v.getKey().equals(key.name()) || v.getKey().startsWith(key.name() + "."))
                 .map(Map.Entry::getValue).findFirst().orElse(isIn(file, section.path(), key.name()) ? ConfigFiles.SERVICE : "default");
         Object shown = value == null ? key.standard() : value;
+        if (section.path().equals(Schema.CLUSTER) && key.name().equals("listen_multiaddress")) {
+            shown = new PeerListener(settings).addresses();
+        }
         if (shown != null || !origin.equals("default")) {
             out.println(section.path() + "." + key.name() + " = " + Values.shown(key.name(), Objects.requireNonNullElse(shown, "")) + "  ("
                     + origin + ")");
@@ -94,13 +97,17 @@ public final class Explanation {
         if (Boolean.TRUE.equals(settings.section(METRICS).get("enable_stats"))) {
             listener(settings, METRICS, "prometheus_endpoint", "metrics", "without a password");
         }
-        String secret = Objects.requireNonNullElse(settings.text(Schema.CLUSTER, "secret"), "");
-        listener(settings, Schema.CLUSTER, "listen_multiaddress", "other peers", secret.isEmpty() ? "without a secret" : "with the secret");
+        PeerListener peers = new PeerListener(settings);
+        listener(peers.addresses(), "other peers", peers.hasSecret() ? "with the secret" : "without a secret");
     }
 
     private void listener(Settings settings, String path, String name, String what, String how) {
         Object said = settings.section(path).getOrDefault(name, Schema.section(path).key(name).orElseThrow().standard());
-        for (Object address : said instanceof List<?> list ? list : List.of(said)) {
+        listener(said instanceof List<?> list ? list : List.of(said), what, how);
+    }
+
+    private void listener(List<?> addresses, String what, String how) {
+        for (Object address : addresses) {
             if (address.toString().contains("/udp/")) {
                 continue;
             }
@@ -110,7 +117,7 @@ public final class Explanation {
 
     private static String who(String address) {
         try {
-            boolean isLocal = Multiaddr.parse(address).toString().matches("/ip4/127\\..*|/ip6/::1/.*|/unix/.*");
+            boolean isLocal = PeerListener.isLocal(Multiaddr.parse(address));
             return isLocal ? "programs on this machine" : "everyone who can reach this machine";
         } catch (IllegalArgumentException e) {
             return "whoever reaches it";

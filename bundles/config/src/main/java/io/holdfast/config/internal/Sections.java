@@ -59,6 +59,7 @@ final class Sections {
     /** What the log should say of these settings, besides their own warnings. */
     static List<String> remarks(Settings settings) {
         List<String> out = new ArrayList<>(settings.warnings());
+        new PeerListener(settings).warning().ifPresent(out::add);
         settings.said().stream().filter(p -> p.startsWith("consensus.") && !Schema.section(p).component()).forEach(p -> out.add("THIS PEER IS ALONE: "
                 + p + " is not there yet. What is pinned here reaches no other peer, and what others pin does not come here. For a cluster, use "
                 + Schema.RAFT));

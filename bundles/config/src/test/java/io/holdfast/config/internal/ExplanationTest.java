@@ -29,7 +29,8 @@ class ExplanationTest {
     @Test
     void tellsWhereEachValueComesFrom() throws IOException {
         assertThat(check("{'cluster':{'Peername':'a','secret':'%s'},'api':{'restapi':{'http_listen_multiaddress':'/ip4/0.0.0.0/tcp/9094'}}}"
-                .formatted("ab".repeat(32)), Map.of("CLUSTER_FOLLOWERMODE", "true"))).isZero();
+                .formatted("ab".repeat(32)), Map.of("CLUSTER_FOLLOWERMODE", "true", "CLUSTER_LISTENMULTIADDRESS", "/ip4/0.0.0.0/tcp/9096")))
+                .isZero();
         assertThat(out.toString(StandardCharsets.UTF_8).lines()).contains(
                 "cluster.peername = \"a\"  (service.json)",
                 "cluster.secret = a text of 64 characters  (service.json)",
@@ -62,5 +63,27 @@ class ExplanationTest {
     void tellsWhatIsWrong() throws IOException {
         assertThat(check("{'cluster':{'replication_factor_min':-2}}", Map.of())).isEqualTo(1);
         assertThat(out.toString(StandardCharsets.UTF_8)).startsWith("service.json: cluster.replication_factor_min: found -2");
+    }
+
+    private String checkCluster(String keys, Map<String, String> env) throws IOException {
+        out.reset();
+        assertThat(check("{'cluster':{" + keys + "}}", env)).isZero();
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void warnsOfAPeerPortBeyondLoopbackWithoutASecret() throws IOException {
+        for (String host : List.of("/ip4/0.0.0.0", "/ip4/192.0.2.1", "/ip6/::", "/dns4/peer.example")) {
+            String keys = "'listen_multiaddress':['/ip4/127.0.0.1/tcp/1','" + host + "/tcp/2']";
+            assertThat(checkCluster(keys, Map.of())).contains("WARNING: cluster.secret is empty", "on " + host + "/tcp/2.");
+            assertThat(checkCluster(keys, Map.of("CLUSTER_SECRET", "ab".repeat(32)))).doesNotContain("WARNING");
+        }
+    }
+
+    @Test
+    void loopbackNeedsNoSecret() throws IOException {
+        assertThat(checkCluster("", Map.of())).doesNotContain("WARNING").contains("open: /ip4/127.0.0.1/tcp/9096 to programs");
+        assertThat(checkCluster("'listen_multiaddress':['/ip6/0:0:0:0:0:0:0:1/tcp/1','/ip4/0.0.0.0/udp/1/quic']", Map.of()))
+                .doesNotContain("WARNING");
     }
 }
