@@ -192,4 +192,20 @@ class AnswersTest {
         stream = there.open(here.host().id(), List.of(MessageSender.PROTOCOL), LIMIT).toCompletableFuture().join();
         answersAll();
     }
+
+    @Test
+    void aRemovedMemberDoesNotGetTheBlockThatItWaitedFor() {
+        say(false, block(missing, 1));
+        until("it is denied", () -> asking.presences().contains(new Presence(missing, false)));
+        here.consensus.rmPeer(there.id());
+        blocks.put(99, 10);
+        here.exchange().arrived(missing);
+        stream.write(MessageEncoder.encode(Message.ofWants(List.of(block(missing, 1)))));
+        until("its stream is reset", () -> stream.closed().toCompletableFuture().isDone());
+
+        here.add(there.id());
+        stream = there.open(here.host().id(), List.of(MessageSender.PROTOCOL), LIMIT).toCompletableFuture().join();
+        answersAll();
+        assertThat(asking.blocks()).doesNotContain(missing);
+    }
 }

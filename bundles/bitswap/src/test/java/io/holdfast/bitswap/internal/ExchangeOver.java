@@ -21,7 +21,7 @@ import org.osgi.service.component.ComponentServiceObjects;
 final class ExchangeOver implements ExchangePeer {
     private final Host host;
     private final Runnable stop;
-    private final FakeConsensus consensus;
+    final FakeConsensus consensus;
     private final Bitswap bitswap;
     private final AtomicLong ids = new AtomicLong();
 

@@ -137,4 +137,26 @@ class MembershipIT {
         assertThat(wrong.status()).isEqualTo(1);
         assertThat(wrong.output()).contains("--bootstrap: found /ip4/127.0.0.1/tcp/1, expected the address of a peer");
     }
+
+    @Test
+    void aMemberRefusesAConsensusThatWouldSplitItOff() throws Exception {
+        Distribution.Result used = b.node().tryExec("use consensus local");
+        assertThat(used.status()).isNotZero();
+        assertThat(used.output()).contains("split it off", "To leave the cluster");
+        assertThat(a.node().post("/overview/parts?part=consensus&variant=local&peer=" + b.id).body()).contains("split it off");
+
+        b.local();
+        b.node().awaitLog(BOUND, line -> line.contains("cannot be used") && line.contains("split it off"));
+
+        b.node().stop();
+        // version 0.1.0 did not write this file
+        Files.delete(b.data.resolve("raft/peers"));
+        b.start();
+        b.node().awaitLog(BOUND, line -> line.contains("This peer keeps raft"));
+        b.found(List.of(a));
+        String cid = "QmP63DkAFEnDYNjDYBpyNDfttu1fvUw99x1brscPzpqmmq";
+        b.pin(cid);
+        a.has(cid);
+        all(a, b, c);
+    }
 }

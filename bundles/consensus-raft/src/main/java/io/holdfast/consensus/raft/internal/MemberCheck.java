@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class MemberCheck {
     /** Limits the entries that non-members can cause. */
-    private static final Executor AFTER_PAUSE = CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS, Runnable::run);
+    private static final Executor AFTER_PAUSE = CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS);
     private static final long TIMEOUT_SECONDS = 5;
 
     private final Predicate<PeerId> isMember;
@@ -40,7 +40,8 @@ final class MemberCheck {
         return catchUps.pass().handle((done, failure) -> {
             boolean found = isMember.test(peer);
             if (!found && failure != null) {
-                throw new ClusterException.NotReady("cannot tell whether " + peer + " is a member: this peer has not caught up with a leader",
+                throw new ClusterException.NotReady(
+                        "cannot tell whether " + peer + " is a member: this peer has not caught up with a leader",
                         Duration.ofSeconds(1));
             }
             return found;

@@ -283,4 +283,22 @@ class JoinTest {
         done(a.consensus.pin(pin(3)));
         assertThat(b.state.get(cid(3))).isEmpty();
     }
+
+    @Test
+    void trustBeginsWithTheJoinAndEndsWithTheRemoval() throws Exception {
+        found(1);
+        LiveMember founder = peers.get(0);
+        LiveMember newcomer = newcomer();
+        assertThat(founder.consensus.isTrusted(newcomer.id())).as("the secret is not enough").isFalse();
+        done(newcomer.consensus.join(founder.consensus.peers(), () -> {
+            assertThat(newcomer.consensus.checkTrust(founder.id())).as("before it has the log").isCompletedWithValue(true);
+            return founder.consensus.addPeer(newcomer.id());
+        }));
+        assertThat(founder.consensus.checkTrust(newcomer.id())).isCompletedWithValue(true);
+
+        done(founder.consensus.rmPeer(newcomer.id()));
+        assertThat(founder.consensus.isTrusted(newcomer.id())).isFalse();
+        assertThat(founder.folder().resolve("peers")).hasContent(founder.id().toString());
+        until("the removed peer trusts nobody", () -> !newcomer.consensus.isTrusted(founder.id()));
+    }
 }

@@ -130,4 +130,31 @@ class RaftFolderTest {
             log.close();
         }
     }
+
+    @Test
+    void anOlderFolderGetsItsListOfMembers() throws Exception {
+        log(OTHER);
+        Files.createFile(data.resolve("raft/cluster"));
+        folder.addPeersFile();
+        assertThat(Files.readAllLines(data.resolve("raft/peers"))).containsExactly(SELF.toString(), OTHER);
+    }
+
+    @Test
+    void aPeerThatHasSplitOffListsNoMembers() throws Exception {
+        log(OTHER);
+        folder.peersFile().update(List.of(SELF.toString(), OTHER));
+        state.apply(List.of(PinChange.put(pin(1))), 50, true);
+        assertThatThrownBy(() -> folder.open(SELF, List.of(), state)).hasMessageContaining("changed without raft");
+        assertThat(data.resolve("raft/peers")).isEmptyFile();
+    }
+
+    @Test
+    void aMemberChangesItsFolderOnlyTogetherWithItsLog() throws Exception {
+        log(OTHER);
+        folder.peersFile().update(List.of(SELF.toString(), OTHER));
+        assertThat(LogLocation.choose(data, Path.of("other"))).isEqualTo(data.resolve("raft"));
+        Files.move(data.resolve("raft"), data.resolve("other"));
+        assertThat(LogLocation.choose(data, Path.of("other"))).isEqualTo(data.resolve("other"));
+        assertThat(LogLocation.choose(data, LogLocation.DEFAULT)).isEqualTo(data.resolve("other"));
+    }
 }
