@@ -2,6 +2,7 @@ package io.holdfast.monitor.internal;
 
 import io.holdfast.model.Metric;
 import io.holdfast.model.PeerId;
+import io.holdfast.spi.monitor.Monitor;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -98,9 +99,9 @@ final class MetricTable {
         return nanoTime.getAsLong() - entry.until > 0;
     }
 
-    /** Whether this peer has ever been heard. */
+    /** Whether a ping of this peer has ever arrived. */
     boolean knows(PeerId peer) {
-        return peers.containsKey(peer);
+        return last(peer, Monitor.PING) != null;
     }
 
     /** All that a peer has said last and that does not count any more. */
@@ -129,7 +130,8 @@ final class MetricTable {
     void follow(Collection<PeerId> now) {
         now.forEach(peer -> members.putIfAbsent(peer, nanoTime.getAsLong()));
         now.forEach(peer -> names.addAll(peers.getOrDefault(peer, Map.of()).keySet()));
-        members.keySet().stream().filter(peer -> !now.contains(peer)).forEach(peer -> {
+        // while this peer joins, its log names only the older members
+        members.keySet().stream().filter(peer -> !now.contains(peer) && !peer.equals(self)).forEach(peer -> {
             former.add(peer);
             peers.remove(peer);
         });

@@ -21,6 +21,7 @@ import io.holdfast.spi.rpc.RpcEndpoint;
 import io.holdfast.spi.rpc.RpcMethods;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -185,16 +186,21 @@ public final class PubSubMonitor implements Monitor, RpcEndpoint, ConnectionList
     }
 
     private void refreshMembers() {
-        consensus.call(c -> CompletableFuture.completedFuture(c.peers())).thenAccept(this::follow);
+        consensus.call(c -> CompletableFuture.completedFuture(follow(c)));
     }
 
-    private void follow(List<PeerId> now) {
-        boolean wasAlone = isAlone();
-        members = now;
-        metrics.follow(now);
-        gone.keySet().retainAll(now);
-        if (wasAlone && !isAlone()) {
-            own().forEach(this::broadcast);
+    private List<PeerId> follow(Consensus serving) {
+        // under a lock, because an older list would make the table forget a new member
+        synchronized (metrics) {
+            boolean wasAlone = isAlone();
+            List<PeerId> now = serving.peers();
+            metrics.follow(now);
+            members = now;
+            gone.keySet().retainAll(now);
+            if (wasAlone && !isAlone()) {
+                own().forEach(this::broadcast);
+            }
+            return now;
         }
     }
 
@@ -259,7 +265,9 @@ public final class PubSubMonitor implements Monitor, RpcEndpoint, ConnectionList
     /** As if it were sent now: whoever gets it knows how much of its time is left. */
     private List<Metric> own() {
         long now = TimeUnit.MILLISECONDS.toNanos(clock.millis());
-        return metrics.names().stream().map(name -> metrics.valid(self, name)).flatMap(Optional::stream)
+        // the ping goes last, because the receiver stops waiting when it arrives
+        return metrics.names().stream().sorted(Comparator.comparing(PING::equals))
+                .map(name -> metrics.valid(self, name)).flatMap(Optional::stream)
                 .map(m -> new Metric(m.name(), m.peer(), m.value(), m.expire(), true, m.weight(), m.partitionable(), now)).toList();
     }
 
@@ -306,7 +314,9 @@ public final class PubSubMonitor implements Monitor, RpcEndpoint, ConnectionList
 
     @Override
     public CompletionStage<Void> ready() {
-        return consensus.call(c -> CompletableFuture.completedFuture(c.peers())).exceptionally(e -> members).thenCompose(now -> {
+        CompletionStage<List<PeerId>> current =
+                consensus.call(c -> CompletableFuture.completedFuture(c.peers().equals(members) ? members : follow(c)));
+        return current.exceptionally(e -> members).thenCompose(now -> {
             CompletableFuture<Void> next = waiting();
             if (areHeard(now)) {
                 next.complete(null);

@@ -258,4 +258,18 @@ class PubSubMonitorTest {
         assertThat(a.names()).containsExactly("freespace");
         assertThat(a.latest("freespace")).hasSize(1);
     }
+
+    @Test
+    void aJoiningPeerKeepsItsOwnMetrics() {
+        PubSubMonitor a = monitor(A, NOW);
+        Informer once = new Says(Reading.amount("freespace", 5));
+        a.addInformer(once);
+        publish(a);
+        a.removeInformer(once);
+        consensus.rmPeer(A);
+        publish(a);
+        consensus.addPeer(A);
+        publish(a);
+        assertThat(a.latest("freespace")).extracting(Metric::peer).containsExactly(A);
+    }
 }
