@@ -87,7 +87,8 @@ class LoneCrdtPeerIT {
             old.destroyForcibly().waitFor();
             String id = Files.readString(folder.resolve("old/identity.json")).replaceAll("(?s).*\"id\": \"(\\w+)\".*", "$1");
 
-            Distribution.Result moved = Distribution.get().run(folder.resolve("new"), Map.of(), "migrate", folder.resolve("old").toString());
+            Distribution.Result moved =
+                    Distribution.get().run(folder.resolve("new"), Map.of(), "migrate", folder.resolve("old").toString());
             assertThat(moved.status()).as(moved.output()).isZero();
             eventually("the old peer's ping expires", BOUND, this::pings, body -> !body.contains(id));
             try (RunningNode node = Distribution.get().start(folder.resolve("new"))) {

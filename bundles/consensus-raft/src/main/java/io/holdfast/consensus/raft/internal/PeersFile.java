@@ -17,6 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 @NullMarked
 final class PeersFile {
+    static final String NAME = "peers";
     private static final Logger LOG = LoggerFactory.getLogger(PeersFile.class);
 
     private final Path file;
@@ -24,7 +25,7 @@ final class PeersFile {
     private boolean failing;
 
     PeersFile(Path logFolder) {
-        file = logFolder.resolve("peers");
+        file = logFolder.resolve(NAME);
     }
 
     boolean exists() {

@@ -193,7 +193,7 @@ public final class RaftConsensus implements Consensus {
     @Override
     public CompletionStage<Void> rmPeer(PeerId peer) {
         RaftPeer p = seat.peer();
-        return p == null ? CompletableFuture.failedFuture(seat.why()) : p.ties().remove(peer).thenRun(p::recordMembers);
+        return p == null ? CompletableFuture.failedFuture(seat.why()) : p.remove(peer);
     }
 
     @Override

@@ -184,8 +184,21 @@ final class RaftPeer {
         }
     }
 
+    /** Removes a member. Updates the {@link PeersFile} before it answers, so the caller can switch the consensus at once. */
+    CompletionStage<Void> remove(PeerId peer) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        ties.remove(peer).thenRun(this::recordMembers).whenComplete((v, e) -> {
+            if (e == null) {
+                done.complete(null);
+            } else {
+                done.completeExceptionally(ClusterException.of(e));
+            }
+        });
+        return done;
+    }
+
     /** Brings the {@link PeersFile} up to date. A leaving peer keeps its list until its removal is committed. */
-    synchronized void recordMembers() {
+    private synchronized void recordMembers() {
         if (removed) {
             peersFile.update(List.of());
         } else if (isMember() && isFounded()) {

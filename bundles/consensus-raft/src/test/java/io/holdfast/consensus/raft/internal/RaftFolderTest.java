@@ -157,4 +157,12 @@ class RaftFolderTest {
         assertThat(LogLocation.choose(data, Path.of("other"))).isEqualTo(data.resolve("other"));
         assertThat(LogLocation.choose(data, LogLocation.DEFAULT)).isEqualTo(data.resolve("other"));
     }
+
+    @Test
+    void theListOfMembersMovesAsideWithTheLog() throws Exception {
+        log(OTHER);
+        folder.peersFile().update(List.of(SELF.toString(), OTHER));
+        folder.beginAnew();
+        assertThat(data.resolve("raft/peers")).doesNotExist();
+    }
 }
