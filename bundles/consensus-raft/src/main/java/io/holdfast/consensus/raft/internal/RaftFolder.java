@@ -39,8 +39,6 @@ import org.slf4j.LoggerFactory;
 final class RaftFolder {
     /** The founders; nobody: this peer joins, or was removed. */
     private static final String MEMBERS = "members";
-    /** The current members. */
-    private static final String PEERS = "peers";
     private static final String CLUSTER = "cluster";
     /** Where the State stood when raft was stopped. */
     private static final String POSITION = "position";
@@ -63,7 +61,7 @@ final class RaftFolder {
     /** Whether raft creates files of this name. {@code data_folder} may name a folder that holds others. */
     static boolean isOwnFile(String name) {
         return RaftLog.isOwnFile(name) || name.equals(PINSET) || name.equals(FolderLock.FILE)
-                || Stream.of(MEMBERS, PEERS, CLUSTER, POSITION).anyMatch(own -> name.equals(own) || name.equals(own + ".new"));
+                || Stream.of(MEMBERS, PeersFile.NAME, CLUSTER, POSITION).anyMatch(own -> name.equals(own) || name.equals(own + ".new"));
     }
 
     /** Whether raft was never started here. */
@@ -90,7 +88,7 @@ final class RaftFolder {
 
     /** In a folder that raft has never locked, a file with one of its names belongs to somebody else. */
     private void requireFreeNames() throws IOException {
-        for (String name : List.of(PEERS, CLUSTER, POSITION, PINSET)) {
+        for (String name : List.of(PeersFile.NAME, CLUSTER, POSITION, PINSET)) {
             if (isNew() && Files.notExists(folder.resolve(FolderLock.FILE)) && Files.exists(folder.resolve(name))) {
                 throw new IOException("data_folder: found " + folder.resolve(name) + ", expected no such file in a new raft folder");
             }
