@@ -97,7 +97,7 @@ public final class CarImporter implements BlockImporter {
                         + hash.length() + " bytes is not supported");
         }
         // a block that cannot be read could not be pinned
-        UnixFs.links(cid, ByteBuffer.wrap(data));
+        UnixFs.forEachLink(cid, ByteBuffer.wrap(data), link -> {});
         if (cid.equals(root) && cid.codec() == Cid.DAG_PB) {
             size = size(cid, data);
         }

@@ -3,7 +3,9 @@ package io.holdfast.unixfs;
 import io.holdfast.model.Cid;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Finds the links (tag 42) of a dag-cbor block, by a full walk with an explicit stack. Source: the IPLD dag-cbor specification. */
 final class CborLinks {
@@ -11,22 +13,33 @@ final class CborLinks {
     private static final int LINK_TAG = 42;
 
     private final ByteBuffer in;
-    private final List<Cid> links = new ArrayList<>();
+    private final Consumer<ByteBuffer> links;
     // items still to come on each level
-    private final long[] left = new long[MAX_DEPTH];
+    private long[] left = new long[8];
     private int depth;
 
     CborLinks(ByteBuffer in) {
+        this(in, DagPb::cid);
+    }
+
+    private CborLinks(ByteBuffer in, Consumer<ByteBuffer> links) {
         this.in = in;
+        this.links = links;
     }
 
     static List<Cid> of(ByteBuffer block) {
-        CborLinks walk = new CborLinks(block.slice());
+        List<Cid> links = new ArrayList<>();
+        scan(block, link -> links.add(DagPb.cid(link)));
+        return links;
+    }
+
+    /** Passes on the unchecked bytes of each link's CID, as a slice of the block. */
+    static void scan(ByteBuffer block, Consumer<ByteBuffer> links) {
+        CborLinks walk = new CborLinks(block.slice(), links);
         walk.value();
         if (walk.in.hasRemaining()) {
             throw malformed(walk.in.remaining() + " bytes after the end");
         }
-        return walk.links;
     }
 
     /** Passes over one value, with all that is in it. */
@@ -45,8 +58,9 @@ final class CborLinks {
 
     /** Passes over a link and gives it. */
     Cid onlyLink() {
+        int from = in.position();
         value();
-        return links.get(links.size() - 1);
+        return of(in.slice(from, in.position() - from)).get(0);
     }
 
     /** Passes over a text and gives its bytes. */
@@ -99,7 +113,7 @@ final class CborLinks {
         if (length < 2 || length > in.remaining() || in.get() != 0) {
             throw malformed("a link without the identity prefix");
         }
-        links.add(DagPb.cid(in.slice(in.position(), (int) length - 1)));
+        links.accept(in.slice(in.position(), (int) length - 1));
         in.position(in.position() + (int) length - 1);
     }
 
@@ -110,6 +124,9 @@ final class CborLinks {
         }
         if (depth == MAX_DEPTH) {
             throw malformed("nested deeper than " + MAX_DEPTH);
+        }
+        if (depth == left.length) {
+            left = Arrays.copyOf(left, 2 * depth);
         }
         left[depth++] = items * each;
     }

@@ -3,7 +3,9 @@ package io.holdfast.unixfs;
 import io.holdfast.model.Cid;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -30,36 +32,40 @@ public final class EntityLinks {
      * @throws MalformedBlockException when the block is not what dag-pb or UnixFS prescribe
      */
     public static List<Part> of(Cid cid, ByteBuffer block, long start) {
-        if (cid.codec() != Cid.DAG_PB) {
-            return List.of();
-        }
-        DagPb pb = DagPb.read(block);
-        if (pb.links().isEmpty() || pb.data() == null) {
-            return List.of();
-        }
-        UnixFsData data = UnixFsData.read(pb.data());
-        return switch (data.type()) {
-            case UnixFsData.FILE, UnixFsData.RAW -> pieces(cid, pb, data, start);
-            case UnixFsData.HAMT -> {
-                int digits = Shards.digits(Shards.fanout(cid, pb));
-                yield pb.links().stream().filter(l -> l.name().length() == digits).map(l -> new Part(l.cid(), 0, 0)).toList();
-            }
-            default -> List.of();
-        };
+        List<Part> parts = new ArrayList<>();
+        forEach(cid, block, start, parts::add);
+        return parts;
     }
 
-    private static List<Part> pieces(Cid cid, DagPb pb, UnixFsData data, long start) {
-        long[] sizes = data.blockSizes();
-        if (sizes.length != pb.links().size()) {
-            throw new MalformedBlockException("malformed file: block " + cid + " has " + pb.links().size() + " links and " + sizes.length
+    /** As {@link #of}, but passes each part on and keeps none. */
+    public static void forEach(Cid cid, ByteBuffer block, long start, Consumer<Part> parts) {
+        if (cid.codec() != Cid.DAG_PB) {
+            return;
+        }
+        DagPb pb = DagPb.read(block);
+        if (pb.linkCount() == 0 || pb.data() == null) {
+            return;
+        }
+        UnixFsData data = UnixFsData.read(pb.data());
+        if (data.type() == UnixFsData.FILE || data.type() == UnixFsData.RAW) {
+            forEachPiece(cid, pb, data, start, parts);
+        } else if (data.type() == UnixFsData.HAMT) {
+            int digits = Shards.digits(Shards.fanout(cid, pb));
+            pb.links().filter(l -> l.name().length() == digits).forEach(l -> parts.accept(new Part(l.cid(), 0, 0)));
+        }
+    }
+
+    static void forEachPiece(Cid cid, DagPb pb, UnixFsData data, long start, Consumer<Part> parts) {
+        UnixFsData.Sizes sizes = data.blockSizes();
+        if (sizes.count() != pb.linkCount()) {
+            throw new MalformedBlockException("malformed file: block " + cid + " has " + pb.linkCount() + " links and " + sizes.count()
                     + " sizes");
         }
-        List<Part> parts = new ArrayList<>(sizes.length);
-        long at = start + (data.data() == null ? 0 : data.data().remaining());
-        for (int i = 0; i < sizes.length; i++) {
-            parts.add(new Part(pb.links().get(i).cid(), at, sizes[i]));
-            at += sizes[i];
+        long at = start + data.ownBytes();
+        for (Iterator<DagPb.Link> links = pb.links().iterator(); links.hasNext();) {
+            long length = sizes.next();
+            parts.accept(new Part(links.next().cid(), at, length));
+            at += length;
         }
-        return parts;
     }
 }

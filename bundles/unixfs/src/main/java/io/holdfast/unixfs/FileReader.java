@@ -1,43 +1,25 @@
 package io.holdfast.unixfs;
 
 import io.holdfast.model.Cid;
+import io.holdfast.unixfs.DagWalker.Step;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Reads the bytes of a file, or a part of them, in order, at constant memory: a few blocks and the links on the way to them. Subtrees
- * before the part are not read. One pull at a time; does not block; nothing to close.
+ * Reads a range of a file in order. It holds up to 1 MiB of blocks that it has read ahead, and 64 KiB of links. It reads neither empty
+ * subtrees nor those outside the range. One pull at a time. Close it if you stop before the end.
  */
-public final class FileReader {
+public final class FileReader implements AutoCloseable {
     private static final int MAX_DEPTH = 64;
-    private static final int AHEAD = 3;
 
-    /** Children being gone through, with those already asked for. */
-    private static final class Level {
-        final List<DagPb.Link> links;
-        final long[] sizes;
-        final Deque<CompletionStage<ByteBuffer>> asked = new ArrayDeque<>();
-        int next;
-        long start;
-
-        Level(List<DagPb.Link> links, long[] sizes, long start) {
-            this.links = links;
-            this.sizes = sizes;
-            this.start = start;
-        }
-    }
-
-    private final BlockSource source;
+    /** The range of each step is the place of its block in the file. */
+    private final DagWalker walker = new DagWalker(WalkScale.DAG);
+    private final ReadAhead blocks;
     private final Cid root;
     private final long size;
     private final long end;
-    private final Deque<Level> path = new ArrayDeque<>();
     private long position;
-    private boolean begun;
 
     /**
      * @param offset of the first byte wanted, >= 0
@@ -47,11 +29,12 @@ public final class FileReader {
         if (offset < 0 || length < 0) {
             throw new IllegalArgumentException("invalid part of a file: offset " + offset + ", length " + length + ", expected 0 or more");
         }
-        this.source = source;
+        this.blocks = new ReadAhead(source);
         this.root = file.cid();
         this.size = file.size();
         this.position = Math.min(offset, size);
         this.end = length > size - position ? size : position + length;
+        walker.push(new Step(root, MAX_DEPTH, 0, size, ""));
     }
 
     /**
@@ -64,100 +47,80 @@ public final class FileReader {
         if (position >= end) {
             return CompletableFuture.completedFuture(null);
         }
-        try {
-            if (!begun) {
-                begun = true;
-                return source.get(root).thenCompose(block -> enter(root, block, 0, size));
+        return AsyncLoop.untilValue(this::readBlock).whenComplete((bytes, e) -> {
+            if (e != null || position >= end) {
+                close();
             }
-            return down();
-        } catch (MalformedBlockException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        });
     }
 
-    /** Goes to the child that holds the position. */
-    private CompletionStage<ByteBuffer> down() {
-        while (!path.isEmpty()) {
-            Level level = path.peek();
-            while (level.next < level.links.size() && level.start + level.sizes[level.next] <= position) {
-                level.asked.poll();
-                level.start += level.sizes[level.next++];
-            }
-            if (level.next == level.links.size()) {
-                path.pop();
-                continue;
-            }
-            Cid child = level.links.get(level.next).cid();
-            long start = level.start;
-            long length = level.sizes[level.next];
-            CompletionStage<ByteBuffer> block = ask(level);
-            level.start += length;
-            level.next++;
-            return block.thenCompose(b -> enter(child, b, start, length));
+    /** Gives null if the next block itself has no bytes of the range. */
+    private CompletionStage<ByteBuffer> readBlock() {
+        Step step = walker.next();
+        if (step == null) {
+            throw new MalformedBlockException("file " + root + " ends at byte " + position + " of " + size);
         }
-        return CompletableFuture.failedFuture(new MalformedBlockException("file " + root + " ends at byte " + position + " of " + size));
+        CompletionStage<ByteBuffer> block = blocks.take(step);
+        walker.siblings(ReadAhead.BLOCKS).forEach(blocks::offer);
+        return block.thenApply(bytes -> inRange(enter(step, bytes), step.from()));
     }
 
-    private CompletionStage<ByteBuffer> ask(Level level) {
-        long at = level.start;
-        for (int i = level.next; i < level.links.size() && i <= level.next + AHEAD && at < end; i++) {
-            if (i - level.next >= level.asked.size()) {
-                level.asked.add(source.get(level.links.get(i).cid()));
-            }
-            at += level.sizes[i];
-        }
-        return level.asked.remove();
-    }
-
-    private CompletionStage<ByteBuffer> enter(Cid cid, ByteBuffer block, long start, long expected) {
+    /** Pushes the children that overlap the range, and returns the block's own bytes of the file. */
+    private ByteBuffer enter(Step step, ByteBuffer block) {
+        Cid cid = step.cid();
         if (cid.codec() == Cid.RAW) {
-            return give(cid, block.slice(), start, expected);
+            checkSize(step, block.remaining());
+            return block.slice();
         }
         if (cid.codec() != Cid.DAG_PB) {
             throw UnixFs.unsupported(cid);
         }
         DagPb pb = DagPb.read(block);
         UnixFsData data = UnixFsData.read(pb.data());
-        if (data.type() != UnixFsData.FILE && data.type() != UnixFsData.RAW || data.blockSizes().length != pb.links().size()) {
-            throw new MalformedBlockException("malformed file: block " + cid + " of " + root + " has " + pb.links().size()
-                    + " links, " + data.blockSizes().length + " sizes, type " + data.type());
+        if (data.type() != UnixFsData.FILE && data.type() != UnixFsData.RAW || data.blockSizes().count() != pb.linkCount()) {
+            throw new MalformedBlockException("malformed file: block " + cid + " of " + root + " has " + pb.linkCount()
+                    + " links, " + data.blockSizes().count() + " sizes, type " + data.type());
         }
-        ByteBuffer own = data.data() == null ? ByteBuffer.allocate(0) : data.data().slice();
-        if (pb.links().isEmpty()) {
-            return give(cid, own, start, expected);
+        checkSize(step, data.contentBytes());
+        if (pb.linkCount() > 0) {
+            pushChildren(step, pb, data);
         }
-        check(cid, sum(own.remaining(), data.blockSizes()), expected);
-        if (path.size() == MAX_DEPTH) {
+        return data.data() == null ? ByteBuffer.allocate(0) : data.data().slice();
+    }
+
+    private void pushChildren(Step parent, DagPb pb, UnixFsData data) {
+        if (parent.depth() == 0) {
             throw new MalformedBlockException("malformed file: " + root + " is deeper than " + MAX_DEPTH);
         }
-        int inline = own.remaining();
-        path.push(new Level(pb.links(), data.blockSizes(), start + inline));
-        return start + inline > position ? give(cid, own, start, inline) : down();
-    }
-
-    private static long sum(long sum, long[] sizes) {
-        try {
-            for (long s : sizes) {
-                sum = Math.addExact(sum, s);
+        walker.pushAll(steps -> EntityLinks.forEachPiece(parent.cid(), pb, data, parent.from(), part -> {
+            long to = part.start() + part.length();
+            if (Math.max(part.start(), position) < Math.min(to, end)) {
+                steps.accept(new Step(part.cid(), parent.depth() - 1, part.start(), to, ""));
             }
-            return sum;
-        } catch (ArithmeticException e) {
-            throw new MalformedBlockException("malformed file: its block sizes are beyond 64 bits", e);
-        }
+        }));
     }
 
-    private void check(Cid cid, long found, long expected) {
+    private void checkSize(Step step, long found) {
+        long expected = step.to() - step.from();
         if (found != expected) {
-            throw new MalformedBlockException("malformed file: block " + cid + " of " + root + " stands for " + found + " bytes, expected "
-                    + expected);
+            throw new MalformedBlockException("malformed file: block " + step.cid() + " of " + root + " stands for " + found
+                    + " bytes, expected " + expected);
         }
     }
 
-    private CompletionStage<ByteBuffer> give(Cid cid, ByteBuffer bytes, long start, long expected) {
-        check(cid, bytes.remaining(), expected);
+    private ByteBuffer inRange(ByteBuffer bytes, long start) {
+        if (start + bytes.remaining() <= position) {
+            return null;
+        }
         int from = (int) (position - start);
         int to = (int) Math.min(bytes.remaining(), end - start);
         position = start + to;
-        return CompletableFuture.completedFuture(bytes.slice(from, to - from));
+        return bytes.slice(from, to - from);
+    }
+
+    /** Stops the reading and frees its scratch file. Any thread; idempotent. */
+    @Override
+    public void close() {
+        walker.close();
     }
 }

@@ -8,8 +8,8 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.holdfast.model.Cid;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,8 @@ final class JsonLinks {
     private static <T> T read(ByteBuffer block, Reader<T> reader) {
         byte[] bytes = new byte[block.remaining()];
         block.slice().get(bytes);
-        try (JsonParser in = FACTORY.createParser(bytes)) {
+        // a shared factory would keep the field names of all blocks
+        try (JsonParser in = FACTORY.copy().createParser(bytes)) {
             if (in.nextToken() == null) {
                 throw new MalformedBlockException("malformed dag-json: it is empty");
             }
@@ -42,13 +43,12 @@ final class JsonLinks {
         }
     }
 
-    /** All links, in order. */
-    static List<Cid> of(ByteBuffer block) {
-        return read(block, in -> {
-            List<Cid> links = new ArrayList<>();
+    /** Passes on the bytes of each link's CID, in order. */
+    static void scan(ByteBuffer block, Consumer<ByteBuffer> links) {
+        read(block, in -> {
             for (JsonToken t = in.currentToken(); t != null; t = in.nextToken()) {
                 if (t == JsonToken.FIELD_NAME && in.currentName().equals(RESERVED) && in.nextToken() == JsonToken.VALUE_STRING) {
-                    links.add(cid(in.getText()));
+                    links.accept(ByteBuffer.wrap(cid(in.getText()).toBytes()));
                 }
             }
             return links;

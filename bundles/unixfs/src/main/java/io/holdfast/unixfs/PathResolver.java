@@ -1,7 +1,6 @@
 package io.holdfast.unixfs;
 
 import io.holdfast.model.Cid;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,10 +17,17 @@ import org.jspecify.annotations.Nullable;
 public final class PathResolver {
     /** A dag-cbor block can be nothing but a link, so a path may have more links than names. */
     private static final int MAX_LINKS = 1024;
+    /** Callers keep the CIDs of a path, and an identity CID can be as large as a block. */
+    private static final int MAX_CID_BYTES = 256 * 1024;
 
     private final BlockSource source;
     private final List<String> names;
     private final List<Cid> cids = new ArrayList<>();
+    /** The block to read next: the last of {@link #cids}, or one of its shards. */
+    private Cid at;
+    private int namesFound;
+    private int hashBitsUsed;
+    private int cidBytes;
 
     /**
      * Where a path leads.
@@ -44,6 +50,7 @@ public final class PathResolver {
     private PathResolver(BlockSource source, Cid root, List<String> names) {
         this.source = source;
         this.names = names;
+        this.at = root;
         cids.add(root);
     }
 
@@ -56,57 +63,81 @@ public final class PathResolver {
      */
     public static CompletionStage<Resolved> resolve(BlockSource source, Cid root, String path) {
         try {
-            return new PathResolver(source, root, EntryPath.split(path)).from(0);
+            return AsyncLoop.untilValue(new PathResolver(source, root, EntryPath.split(path))::step);
         } catch (IllegalArgumentException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    private CompletionStage<Resolved> from(int next) {
-        if (next == names.size()) {
-            return CompletableFuture.completedFuture(new Resolved(cids, List.of()));
+    /** Reads one block, and gives null if the path continues. */
+    private CompletionStage<@Nullable Resolved> step() {
+        cidBytes += at.size();
+        if (cidBytes > MAX_CID_BYTES) {
+            throw new MalformedBlockException("path with " + cidBytes + " bytes of CIDs under " + cids.get(0) + ": expected at most "
+                    + MAX_CID_BYTES);
+        }
+        List<String> rest = names.subList(namesFound, names.size());
+        if (rest.isEmpty()) {
+            return CompletableFuture.completedFuture(new Resolved(cids, rest));
         }
         if (cids.size() > MAX_LINKS) {
             throw new MalformedBlockException("path with more than " + MAX_LINKS + " links under " + cids.get(0));
         }
-        Cid at = cids.get(cids.size() - 1);
-        return source.get(at).thenCompose(block -> switch (at.codec()) {
-            case Cid.DAG_CBOR -> inside(at, CborPath.follow(block, names.subList(next, names.size())), next);
-            case JsonLinks.DAG_JSON -> inside(at, JsonLinks.follow(block, names.subList(next, names.size())), next);
-            default -> entry(at, block, names.get(next)).thenCompose(child -> {
-                if (child == null) {
-                    throw new UnixFs.NoSuchPathException("no link named '" + names.get(next) + "' under " + at);
-                }
-                cids.add(child);
-                return from(next + 1);
-            });
+        return source.get(at).thenApply(block -> switch (hashBitsUsed > 0 ? Cid.DAG_PB : at.codec()) {
+            case Cid.DAG_CBOR -> inDocument(CborPath.follow(block, rest), rest);
+            case JsonLinks.DAG_JSON -> inDocument(JsonLinks.follow(block, rest), rest);
+            case Cid.DAG_PB -> {
+                inDirectory(DagPb.read(block), rest.get(0));
+                yield null;
+            }
+            default -> throw missing(rest.get(0));
         });
     }
 
-    private CompletionStage<Resolved> inside(Cid at, IpldPlace place, int next) {
+    private @Nullable Resolved inDocument(IpldPlace place, List<String> rest) {
         if (place.isMissing()) {
-            throw new UnixFs.NoSuchPathException("no link named '" + names.get(next + place.names()) + "' under " + at);
+            throw missing(rest.get(place.names()));
         }
         if (place.link() == null) {
-            return CompletableFuture.completedFuture(new Resolved(cids, names.subList(next, names.size())));
+            return new Resolved(cids, rest);
         }
-        cids.add(place.link());
-        return from(next + place.names());
+        follow(place.link(), place.names());
+        return null;
     }
 
-    private CompletionStage<@Nullable Cid> entry(Cid at, ByteBuffer block, String name) {
-        // a dag-pb node that is not UnixFS has names too
-        if (at.codec() == Cid.DAG_PB) {
-            DagPb pb = DagPb.read(block);
-            if (UnixFsData.isSharded(pb.data())) {
-                return Shards.find(source, at, pb, name);
-            }
-            for (DagPb.Link link : pb.links()) {
-                if (link.name().equals(name)) {
-                    return CompletableFuture.completedFuture(link.cid());
-                }
-            }
+    private void inDirectory(DagPb pb, String name) {
+        if (hashBitsUsed > 0 || UnixFsData.isSharded(pb.data())) {
+            inShard(pb, name);
+        } else {
+            // a dag-pb node that is not UnixFS has names too
+            follow(pb.links().filter(link -> link.name().equals(name)).findFirst().orElseThrow(() -> missing(name)).cid(), 1);
         }
-        return CompletableFuture.completedFuture(null);
+    }
+
+    private void inShard(DagPb pb, String name) {
+        int fanout = Shards.fanout(at, pb);
+        String slot = Shards.slot(name, fanout, hashBitsUsed);
+        if (slot == null) {
+            throw missing(name);
+        }
+        List<String> wanted = List.of(slot, slot + name);
+        DagPb.Link found = pb.links().filter(link -> wanted.contains(link.name())).findFirst().orElseThrow(() -> missing(name));
+        if (found.name().equals(slot)) {
+            at = found.cid();
+            hashBitsUsed += Integer.numberOfTrailingZeros(fanout);
+        } else {
+            follow(found.cid(), 1);
+        }
+    }
+
+    private void follow(Cid link, int namesUsed) {
+        cids.add(link);
+        at = link;
+        namesFound += namesUsed;
+        hashBitsUsed = 0;
+    }
+
+    private UnixFs.NoSuchPathException missing(String name) {
+        return new UnixFs.NoSuchPathException("no link named '" + name + "' under " + cids.get(cids.size() - 1));
     }
 }

@@ -3,10 +3,8 @@ package io.holdfast.unixfs;
 import io.holdfast.model.Cid;
 import io.holdfast.unixfs.internal.directory.Murmur3;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
-/** Finds a name in a sharded directory, a block per level. Source: the UnixFS specification. */
+/** The layout of a sharded directory. Source: the UnixFS specification. */
 final class Shards {
     private static final int MURMUR3 = 0x22;
     private static final int MIN_FANOUT = 8;
@@ -17,26 +15,15 @@ final class Shards {
     private Shards() {
     }
 
-    /** Null when the name is not there. */
-    static CompletionStage<Cid> find(BlockSource source, Cid shard, DagPb pb, String name) {
-        return find(source, shard, pb, name, Murmur3.hash(name.getBytes(StandardCharsets.UTF_8)), 0);
-    }
-
-    private static CompletionStage<Cid> find(BlockSource source, Cid shard, DagPb pb, String name, long hash, int used) {
-        int fanout = fanout(shard, pb);
+    /**
+     * Returns the digits with which the link for this name begins; null if the name's hash has too few bits left.
+     *
+     * @param used the bits of the hash that the levels above have used
+     */
+    static String slot(String name, int fanout, int used) {
         int bits = Integer.numberOfTrailingZeros(fanout);
-        if (used + bits <= Long.SIZE) {
-            String slot = String.format("%0" + digits(fanout) + "X", hash << used >>> Long.SIZE - bits);
-            for (DagPb.Link link : pb.links()) {
-                if (link.name().equals(slot + name)) {
-                    return CompletableFuture.completedFuture(link.cid());
-                }
-                if (link.name().equals(slot)) {
-                    return source.get(link.cid()).thenCompose(block -> find(source, link.cid(), DagPb.read(block), name, hash, used + bits));
-                }
-            }
-        }
-        return CompletableFuture.completedFuture(null);
+        long hash = Murmur3.hash(name.getBytes(StandardCharsets.UTF_8));
+        return used + bits > Long.SIZE ? null : String.format("%0" + digits(fanout) + "X", hash << used >>> Long.SIZE - bits);
     }
 
     /**

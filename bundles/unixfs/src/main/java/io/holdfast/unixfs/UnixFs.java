@@ -3,14 +3,17 @@ package io.holdfast.unixfs;
 import io.holdfast.model.Cid;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /** Reads DAGs: links for walks, paths, nodes. Nothing here blocks or keeps anything. */
 public final class UnixFs {
-    private static final int CBOR = 0x51;
-    private static final int JSON = 0x0200;
+    static final int CBOR = 0x51;
+    static final int JSON = 0x0200;
+    private static final int MAX_QUOTED_CID = 256;
 
     private UnixFs() {
     }
@@ -27,7 +30,7 @@ public final class UnixFs {
     /** The bytes of a whole DAG, as its root block states them; empty for codecs whose links carry no sizes. */
     public static OptionalLong dagSize(Cid root, ByteBuffer block) {
         if (root.codec() == Cid.DAG_PB) {
-            return OptionalLong.of(block.remaining() + DagPb.read(block.duplicate()).links().stream().mapToLong(DagPb.Link::size).sum());
+            return OptionalLong.of(block.remaining() + DagPb.read(block.duplicate()).links().mapToLong(DagPb.Link::size).sum());
         }
         return root.codec() == Cid.RAW ? OptionalLong.of(block.remaining()) : OptionalLong.empty();
     }
@@ -42,18 +45,35 @@ public final class UnixFs {
 
     /**
      * The children of this block, in order, as often as they are linked. Blocks of the codecs raw, cbor and json have none.
+     * The list can take six times the bytes of the block: prefer {@link #forEachLink} for foreign content.
      *
      * @param block is left as it is
      * @throws MalformedBlockException when the bytes are not what the codec prescribes, or the codec is not supported
      */
     public static List<Cid> links(Cid cid, ByteBuffer block) {
-        return switch (cid.codec()) {
-            case Cid.RAW, CBOR, JSON -> List.of();
-            case JsonLinks.DAG_JSON -> JsonLinks.of(block);
-            case Cid.DAG_PB -> DagPb.read(block).links().stream().map(DagPb.Link::cid).toList();
-            case Cid.DAG_CBOR -> CborLinks.of(block);
+        List<Cid> links = new ArrayList<>();
+        forEachLink(cid, block, links::add);
+        return links;
+    }
+
+    /** As {@link #links}, but passes each link on and keeps none. Returns their number. */
+    public static int forEachLink(Cid cid, ByteBuffer block, Consumer<Cid> links) {
+        int[] count = {0};
+        scanLinks(cid, block, link -> {
+            links.accept(DagPb.cid(link));
+            count[0]++;
+        });
+        return count[0];
+    }
+
+    static void scanLinks(Cid cid, ByteBuffer block, Consumer<ByteBuffer> links) {
+        switch (cid.codec()) {
+            case Cid.RAW, CBOR, JSON -> { }
+            case JsonLinks.DAG_JSON -> JsonLinks.scan(block, links);
+            case Cid.DAG_PB -> DagPb.scan(block, links);
+            case Cid.DAG_CBOR -> CborLinks.scan(block, links);
             default -> throw unsupported(cid);
-        };
+        }
     }
 
     /**
@@ -79,8 +99,7 @@ public final class UnixFs {
         UnixFsData data = UnixFsData.read(pb.data());
         return switch (data.type()) {
             case UnixFsData.FILE, UnixFsData.RAW -> new UnixFsNode.File(cid, data.bytes());
-            case UnixFsData.DIRECTORY -> new UnixFsNode.Directory(cid, pb.links().stream()
-                    .map(l -> new UnixFsNode.Entry(l.name(), l.cid(), l.size())).toList());
+            case UnixFsData.DIRECTORY -> new UnixFsNode.Directory(cid, new LazyEntries(block));
             case UnixFsData.SYMLINK -> new UnixFsNode.Symlink(cid, target(data));
             case UnixFsData.HAMT -> new UnixFsNode.ShardedDirectory(cid);
             default -> new UnixFsNode.Other(cid, "UnixFS metadata");
@@ -123,7 +142,8 @@ public final class UnixFs {
     }
 
     static MalformedBlockException unsupported(Cid cid) {
-        return new MalformedBlockException("unsupported codec 0x" + Integer.toHexString(cid.codec()) + " of " + cid
+        String name = cid.size() > MAX_QUOTED_CID ? "a CID of " + cid.size() + " bytes" : cid.toString();
+        return new MalformedBlockException("unsupported codec 0x" + Integer.toHexString(cid.codec()) + " of " + name
                 + ": expected raw, dag-pb, dag-cbor, dag-json, cbor or json");
     }
 }

@@ -1,7 +1,6 @@
 package io.holdfast.unixfs;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 
 /**
  * What the data of a dag-pb node says when it is UnixFS. Unknown fields (mode, modification time) are passed over. Source: the UnixFS
@@ -11,7 +10,7 @@ import java.util.Arrays;
  * @param fileSize   bytes of the file below; -1 when absent
  * @param blockSizes bytes below each link
  */
-record UnixFsData(int type, ByteBuffer data, long fileSize, long[] blockSizes, long hashType, long fanout) {
+record UnixFsData(int type, ByteBuffer data, long fileSize, Sizes blockSizes, long hashType, long fanout) {
     static final int RAW = 0;
     static final int DIRECTORY = 1;
     static final int FILE = 2;
@@ -42,7 +41,7 @@ record UnixFsData(int type, ByteBuffer data, long fileSize, long[] blockSizes, l
         long fileSize = -1;
         long hashType = 0;
         long fanout = 0;
-        Sizes sizes = new Sizes();
+        Sizes sizes = new Sizes(in.slice());
         while (rest.hasRemaining()) {
             int tag = DagPb.tag(rest);
             switch (tag) {
@@ -64,7 +63,7 @@ record UnixFsData(int type, ByteBuffer data, long fileSize, long[] blockSizes, l
         if (type < RAW || type > HAMT) {
             throw new MalformedBlockException("not UnixFS: node type " + type);
         }
-        return new UnixFsData((int) type, data, fileSize, sizes.get(), hashType, fanout);
+        return new UnixFsData((int) type, data, fileSize, sizes, hashType, fanout);
     }
 
     private static long size(ByteBuffer in) {
@@ -98,29 +97,59 @@ record UnixFsData(int type, ByteBuffer data, long fileSize, long[] blockSizes, l
 
     /** Bytes of the file that this node stands for. */
     long bytes() {
-        if (fileSize >= 0) {
-            return fileSize;
-        }
-        long sum = data == null ? 0 : data.remaining();
-        for (long size : blockSizes) {
-            sum += size;
-        }
-        return sum;
+        return fileSize >= 0 ? fileSize : contentBytes();
     }
 
-    private static final class Sizes {
-        private long[] sizes = new long[0];
-        private int n;
+    /** Bytes of the file in this node itself. */
+    int ownBytes() {
+        return data == null ? 0 : data.remaining();
+    }
 
-        void add(long size) {
-            if (n == sizes.length) {
-                sizes = Arrays.copyOf(sizes, Math.max(8, n * 2));
-            }
-            sizes[n++] = size;
+    /** Bytes of the file in this node and below its links. */
+    long contentBytes() {
+        return sum(ownBytes(), blockSizes.total);
+    }
+
+    private static long sum(long a, long b) {
+        if (a + b < 0) {
+            throw new MalformedBlockException("malformed file: its block sizes are beyond 64 bits");
+        }
+        return a + b;
+    }
+
+    /** A cursor over the block sizes. An array of them could take eight times the bytes of the block. */
+    static final class Sizes {
+        private final ByteBuffer fields;
+        private ByteBuffer packed = ByteBuffer.allocate(0);
+        private int count;
+        private long total;
+
+        private Sizes(ByteBuffer fields) {
+            this.fields = fields;
         }
 
-        long[] get() {
-            return Arrays.copyOf(sizes, n);
+        private void add(long size) {
+            count++;
+            total = sum(total, size);
+        }
+
+        int count() {
+            return count;
+        }
+
+        /** May be called {@link #count} times. */
+        long next() {
+            while (!packed.hasRemaining()) {
+                int tag = DagPb.tag(fields);
+                if (tag == BLOCKSIZES) {
+                    return size(fields);
+                } else if (tag == BLOCKSIZES_PACKED) {
+                    packed = DagPb.bytes(fields, "block sizes");
+                } else {
+                    skip(fields, tag);
+                }
+            }
+            return size(packed);
         }
     }
 }

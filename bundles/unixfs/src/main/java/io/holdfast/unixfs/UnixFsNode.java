@@ -26,7 +26,7 @@ public sealed interface UnixFsNode {
     /** A directory of one block. */
     record Directory(Cid cid, List<Entry> entries) implements UnixFsNode {
         public Directory {
-            entries = List.copyOf(entries);
+            entries = entries instanceof LazyEntries ? entries : List.copyOf(entries);
         }
 
         @Override

@@ -3,5 +3,5 @@
  * into bytes again. A plain library: nothing here knows where blocks are kept.
  */
 @org.osgi.annotation.bundle.Export
-@org.osgi.annotation.versioning.Version("1.1.0")
+@org.osgi.annotation.versioning.Version("1.2.0")
 package io.holdfast.unixfs;

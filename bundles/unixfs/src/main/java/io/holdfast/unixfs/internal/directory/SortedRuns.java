@@ -1,11 +1,10 @@
 package io.holdfast.unixfs.internal.directory;
 
+import io.holdfast.unixfs.internal.scratch.ScratchFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -18,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Entries on disk, in runs that are each sorted. 64 runs become one in the file of the next tier, so that any number of entries
- * is read back in order through a few hundred small buffers. The files lie in the folder for temporary files and have no name there:
- * they are gone when they are closed or the process ends.
+ * is read back in order through a few hundred small buffers. The files are {@link ScratchFiles}.
  */
 @NullMarked
 final class SortedRuns<T extends SortedRuns.Item> implements AutoCloseable {
@@ -53,15 +51,14 @@ final class SortedRuns<T extends SortedRuns.Item> implements AutoCloseable {
         try {
             add(0, sorted);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot keep the entries of a large directory in " + System.getProperty("java.io.tmpdir") + ": "
+            throw new UncheckedIOException("cannot keep the entries of a large directory in " + ScratchFiles.folder() + ": "
                     + e.getMessage(), e);
         }
     }
 
     private void add(int level, Iterator<T> sorted) throws IOException {
         if (level == tiers.size()) {
-            tiers.add(new Tier(FileChannel.open(Files.createTempFile("holdfast-directory-", null), StandardOpenOption.READ,
-                    StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE), new ArrayList<>()));
+            tiers.add(new Tier(ScratchFiles.open(), new ArrayList<>()));
         }
         Tier tier = tiers.get(level);
         tier.runs.add(write(tier.file, sorted));
