@@ -10,10 +10,26 @@ import java.nio.ByteBuffer;
 
 /** What a block must be to come in and to go out. */
 final class BlockRules {
+    /** A link can be as large as a block. Longer CIDs stay out of requests to members and out of messages. */
+    static final int MAX_CID = 1024;
+
     private BlockRules() {
     }
 
+    static boolean canFetch(Cid cid) {
+        return cid.size() <= MAX_CID;
+    }
+
+    static String quote(Cid cid) {
+        return cid.size() <= MAX_CID ? cid.toString() : "(a CID of " + cid.size() + " bytes)";
+    }
+
     static void checkSize(Cid cid, ByteBuffer data) {
+        int hashBytes = cid.multihash().toBytes().length;
+        if (hashBytes > Segment.MAX_HASH && cid.multihash().code() != Multihash.IDENTITY) {
+            throw new ClusterException.Invalid("block " + quote(cid) + " has a multihash of " + hashBytes + " bytes: expected at most "
+                    + Segment.MAX_HASH);
+        }
         if (data.remaining() > Segment.MAX_BLOCK) {
             throw new ClusterException.Invalid("block " + cid + " has " + data.remaining() + " bytes: expected at most " + Segment.MAX_BLOCK);
         }
@@ -33,7 +49,8 @@ final class BlockRules {
     /** The codec as which this is a leaf, so that a later pin can pass over it without reading it. */
     static byte leafCodec(Cid cid, ByteBuffer data) {
         try {
-            return cid.codec() < 0x80 && UnixFs.canWalk(cid) && UnixFs.links(cid, data).isEmpty() ? (byte) cid.codec() : Location.UNKNOWN;
+            return cid.codec() < 0x80 && UnixFs.canWalk(cid) && UnixFs.forEachLink(cid, data, link -> { }) == 0
+                    ? (byte) cid.codec() : Location.UNKNOWN;
         } catch (MalformedBlockException e) {
             // stored all the same: what it is good for is seen when it is pinned
             return Location.UNKNOWN;

@@ -360,6 +360,10 @@ final class BlockStore implements Closeable {
             } finally {
                 gate.writeLock().unlock();
             }
+            // one file can hold a million small blocks
+            if (pending.size() >= PENDING_HARD) {
+                sync(new WriteBatch());
+            }
         }
         sync(new WriteBatch());
         if (at < victim.end()) {

@@ -24,6 +24,7 @@ import io.holdfast.spi.part.Parts;
 import io.holdfast.spi.store.OrderedStore;
 import io.holdfast.spi.store.OrderedStores;
 import io.holdfast.spi.stream.Feed;
+import io.holdfast.unixfs.BlockSource;
 import io.holdfast.unixfs.UnixFs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -32,11 +33,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -66,7 +69,7 @@ public final class EmbeddedIpfsConnector implements IpfsConnector, MetricSource 
     private final OrderedStores stores;
     private final EmbeddedSettings settings;
     private final Clock clock;
-    private final Set<PinWalk> walks = ConcurrentHashMap.newKeySet();
+    private final Set<PinJob> jobs = ConcurrentHashMap.newKeySet();
     private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicBoolean syncing = new AtomicBoolean();
     private final IpfsCounts counts = new IpfsCounts();
@@ -141,17 +144,17 @@ public final class EmbeddedIpfsConnector implements IpfsConnector, MetricSource 
     public CompletableFuture<Void> pin(Pin pin, LongConsumer progress) {
         CompletableFuture<Void> result = new CompletableFuture<>();
         List<PeerId> holders = pin.allocations() == null ? List.of() : pin.allocations();
-        PinWalk walk = new PinWalk(blocks, pins, work, told -> new MissingBlocks(() -> exchange, this::store, holders, told), pin,
+        PinJob job = new PinJob(blocks, pins, work, told -> new FetchWindow(() -> exchange, this::store, holders, told), pin,
                 progress, result);
-        walks.add(walk);
-        result.whenComplete((ok, e) -> walks.remove(walk));
-        walk.begin();
+        jobs.add(job);
+        result.whenComplete((ok, e) -> jobs.remove(job));
+        job.begin();
         return counts.pinRequest(result);
     }
 
     @Override
     public List<PinProgress> pinsUnderWay() {
-        return walks.stream().map(PinWalk::progress).toList();
+        return jobs.stream().map(PinJob::progress).toList();
     }
 
     @Override
@@ -195,7 +198,7 @@ public final class EmbeddedIpfsConnector implements IpfsConnector, MetricSource 
     }
 
     private Collection<Cid> underWay() {
-        return walks.stream().map(PinWalk::root).toList();
+        return jobs.stream().map(PinJob::root).toList();
     }
 
     @Override
@@ -220,7 +223,8 @@ public final class EmbeddedIpfsConnector implements IpfsConnector, MetricSource 
         CompletableFuture<Cid> result = new CompletableFuture<>();
         try {
             Cid root = Cid.parse(end < 0 ? rest : rest.substring(0, end));
-            UnixFs.lookup(this::getBlock, root, end < 0 ? "" : rest.substring(end)).whenComplete((found, e) -> {
+            BlockSource source = cid -> endingWith(result, getBlock(cid));
+            UnixFs.lookup(source, root, end < 0 ? "" : rest.substring(end)).whenComplete((found, e) -> {
                 if (e == null) {
                     result.complete(found);
                 } else {
@@ -301,8 +305,28 @@ public final class EmbeddedIpfsConnector implements IpfsConnector, MetricSource 
     @Override
     public CompletableFuture<ByteBuffer> getBlock(Cid cid) {
         BlockExchange members = exchange;
-        return members == null ? getLocalBlock(cid) : getLocalBlock(cid).exceptionallyCompose(e -> Work.failure(e) instanceof ClusterException.NotFound
-                ? MemberBlocks.read(members, cid) : CompletableFuture.failedFuture(e));
+        if (members == null || !BlockRules.canFetch(cid)) {
+            return getLocalBlock(cid);
+        }
+        CompletableFuture<ByteBuffer> result = new CompletableFuture<>();
+        endingWith(result, getLocalBlock(cid)).exceptionallyCompose(e -> Work.failure(e) instanceof ClusterException.NotFound
+                ? endingWith(result, MemberBlocks.read(members, cid)) : CompletableFuture.failedFuture(e)).whenComplete((block, e) -> {
+                    if (e == null) {
+                        result.complete(block);
+                    } else {
+                        result.completeExceptionally(e);
+                    }
+                });
+        return result;
+    }
+
+    /** Cancels the read when the call that needs it ends. */
+    private static CompletableFuture<ByteBuffer> endingWith(CompletableFuture<?> call, CompletableFuture<ByteBuffer> read) {
+        // the call must not keep the block of a finished read
+        AtomicReference<CompletableFuture<ByteBuffer>> running = new AtomicReference<>(read);
+        read.whenComplete((block, e) -> running.set(null));
+        call.whenComplete((value, e) -> Optional.ofNullable(running.get()).ifPresent(unfinished -> unfinished.cancel(false)));
+        return read;
     }
 
     @Override
@@ -310,7 +334,7 @@ public final class EmbeddedIpfsConnector implements IpfsConnector, MetricSource 
         return work.call(() -> {
             byte[] bytes = blocks.get(cid);
             if (bytes == null) {
-                throw new ClusterException.NotFound("block not found: " + cid);
+                throw new ClusterException.NotFound("block not found: " + BlockRules.quote(cid));
             }
             return ByteBuffer.wrap(bytes);
         });

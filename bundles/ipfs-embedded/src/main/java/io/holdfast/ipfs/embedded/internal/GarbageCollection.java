@@ -7,8 +7,11 @@ import io.holdfast.model.RepoGc;
 import io.holdfast.spi.store.OrderedStore;
 import io.holdfast.spi.store.WriteBatch;
 import io.holdfast.spi.stream.Feed;
+import io.holdfast.unixfs.DagWalker;
+import io.holdfast.unixfs.DagWalker.Step;
 import io.holdfast.unixfs.MalformedBlockException;
 import io.holdfast.unixfs.UnixFs;
+import io.holdfast.unixfs.WalkScale;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Clock;
@@ -33,6 +36,7 @@ import org.slf4j.LoggerFactory;
 final class GarbageCollection implements Feed<RepoGc> {
     private static final Logger LOG = LoggerFactory.getLogger(GarbageCollection.class);
     private static final long SLICE_NANOS = 20_000_000;
+    private static final int MAX_WARNINGS = 100;
 
     private enum Phase { BEGIN, PINS, MARK, SWEEP, MOVE, END }
 
@@ -41,8 +45,7 @@ final class GarbageCollection implements Feed<RepoGc> {
     private final Supplier<Collection<Cid>> underWay;
     private final Clock clock;
     private final Duration grace;
-    private final Walked walked = new Walked();
-    private final Deque<Cid> toMark = new ArrayDeque<>();
+    private final DagWalker walker = new DagWalker(WalkScale.STORE);
     private final Map<Integer, Long> alive = new HashMap<>();
     private final Deque<Segment> toEmpty = new ArrayDeque<>();
     private Phase phase = Phase.BEGIN;
@@ -51,6 +54,7 @@ final class GarbageCollection implements Feed<RepoGc> {
     private OrderedStore.Cursor cursor;
     private int keepFrom;
     private int newest;
+    private long malformed;
     private boolean closed;
 
     /** @param underWay roots of the pins that have begun and are not yet on disk */
@@ -83,7 +87,7 @@ final class GarbageCollection implements Feed<RepoGc> {
             switch (phase) {
                 case BEGIN -> begin();
                 case PINS -> nextPin();
-                case MARK -> mark(toMark.pop());
+                case MARK -> mark(walker.next());
                 case SWEEP -> sweep(max, removed);
                 case MOVE -> moveOne();
                 case END -> { }
@@ -102,7 +106,7 @@ final class GarbageCollection implements Feed<RepoGc> {
             throw new ClusterException.Refused("garbage is being collected already");
         }
         // first what is under way, then what is pinned: so a pin that ends in between is in either
-        toMark.addAll(underWay.get());
+        underWay.get().forEach(root -> walker.push(new Step(root, Step.UNLIMITED)));
         blocks.sync(new WriteBatch());
         keepFrom = (int) Math.max(0, clock.instant().minus(grace).getEpochSecond());
         newest = blocks.activeSegment();
@@ -119,6 +123,7 @@ final class GarbageCollection implements Feed<RepoGc> {
 
     private void nextPin() throws IOException {
         if (!cursor.next()) {
+            walker.close();
             open(Keys.BLOCKS, Keys.BLOCKS_END);
             phase = Phase.SWEEP;
             return;
@@ -127,31 +132,37 @@ final class GarbageCollection implements Feed<RepoGc> {
         if (cursor.value()[0] == 'd') {
             marks.add(root.multihash());
         } else {
-            toMark.push(root);
+            walker.push(new Step(root, Step.UNLIMITED));
             phase = Phase.MARK;
         }
     }
 
-    private void mark(Cid cid) throws IOException {
+    private void mark(Step step) throws IOException {
+        Cid cid = step.cid();
         Location at = blocks.locate(cid.multihash());
         boolean leaf = cid.codec() == Cid.RAW || at != null && at.leaf() == cid.codec();
-        marks.add(cid.multihash());
+        // a later put of a missing block marks it
+        if (at != null) {
+            marks.add(cid.multihash());
+        }
         // a block that was merely put or looked at is marked, but not what lies below it: so a second set says where this walk was
-        if (!leaf && UnixFs.canWalk(cid) && walked.add(cid)) {
+        if (!leaf && UnixFs.canWalk(cid) && walker.visit(step)) {
             try {
                 byte[] bytes = blocks.get(cid);
                 if (bytes != null) {
-                    UnixFs.links(cid, ByteBuffer.wrap(bytes)).forEach(toMark::push);
+                    walker.expand(step, ByteBuffer.wrap(bytes));
                 }
             } catch (MalformedBlockException e) {
-                LOG.warn("pinned block {} cannot be walked, what lies below it may go: {}", cid, e.getMessage());
+                if (++malformed <= MAX_WARNINGS) {
+                    LOG.warn("pinned block {} cannot be walked, what lies below it may go: {}", BlockRules.quote(cid), e.getMessage());
+                }
             }
         }
         afterMark();
     }
 
     private void afterMark() {
-        if (toMark.isEmpty()) {
+        if (!walker.hasNext()) {
             phase = Phase.PINS;
         }
     }
@@ -229,8 +240,10 @@ final class GarbageCollection implements Feed<RepoGc> {
             closed = phase != Phase.END;
             phase = Phase.END;
             release();
+            walker.close();
             if (marks != null) {
                 blocks.endMarking();
+                marks.close();
                 marks = null;
             }
         }

@@ -1,5 +1,6 @@
 package io.holdfast.ipfs.embedded.internal;
 
+import io.holdfast.model.Cid;
 import io.holdfast.model.Multihash;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -18,6 +19,8 @@ import java.util.zip.CRC32C;
  */
 final class Segment implements Closeable {
     static final int MAX_BLOCK = 4 << 20;
+    /** A record has one byte for the length of its multihash. */
+    static final int MAX_HASH = 255;
     /** "HFBLKS", then the version of the format. */
     private static final long MAGIC = 0x4846_424c_4b53_0001L;
     private static final long VERSION = 0xffff;
@@ -144,6 +147,17 @@ final class Segment implements Closeable {
         return null;
     }
 
+    /** Version 0.1.0 also stored multihashes beyond {@link #MAX_HASH}. Only the multihash itself then tells its length. */
+    private static Multihash hashOf(byte[] body) {
+        int rest = body.length - MIN_BODY;
+        try {
+            return Multihash.ofBytes(Arrays.copyOfRange(body, MIN_BODY, MIN_BODY + (body[1] & 0xff)));
+        } catch (IllegalArgumentException cutShort) {
+            byte[] asCid = ByteBuffer.allocate(2 + rest).put((byte) 1).put((byte) Cid.RAW).put(body, MIN_BODY, rest).array();
+            return Cid.ofPrefix(asCid, 0).multihash();
+        }
+    }
+
     private Found record(int at, ByteBuffer frame, byte[] body, int stamp) {
         CRC32C crc = new CRC32C();
         crc.update(frame.array(), 0, 4);
@@ -152,7 +166,8 @@ final class Segment implements Closeable {
         if ((int) crc.getValue() != frame.getInt() || data > body.length) {
             return null;
         }
-        Multihash hash = Multihash.ofBytes(Arrays.copyOfRange(body, MIN_BODY, data));
+        Multihash hash = hashOf(body);
+        data = MIN_BODY + hash.toBytes().length;
         return new Found(hash, new Location(id, at + FRAME + data, body.length - data, body[0], stamp), at);
     }
 

@@ -10,8 +10,12 @@ import io.holdfast.model.IpfsPin;
 import io.holdfast.model.IpfsPinStatus;
 import io.holdfast.model.Multiaddr;
 import io.holdfast.model.Multihash;
+import io.holdfast.model.PeerId;
 import io.holdfast.model.PinMode;
 import io.holdfast.model.RepoGc;
+import io.holdfast.spi.exchange.BlockExchange;
+import io.holdfast.spi.exchange.BlockReceiver;
+import io.holdfast.spi.exchange.BlockSession;
 import io.holdfast.spi.ipfs.PinProgress;
 import io.holdfast.spi.store.OrderedStore;
 import io.holdfast.spi.store.WriteBatch;
@@ -30,6 +34,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -39,10 +44,12 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -179,6 +186,47 @@ class EmbeddedIpfsConnectorTest {
         assertThatThrownBy(() -> ipfs.getLocalBlock(cid).join()).hasCauseInstanceOf(ClusterException.NotFound.class);
         Cid unknown = Cid.ofRaw(new byte[] {4});
         assertThatThrownBy(() -> ipfs.getBlock(unknown).join()).hasMessageContaining("no member has " + unknown);
+    }
+
+    @Test
+    void aCancelledCallStopsItsSearchAmongMembers() {
+        Cid cid = Cid.ofRaw(new byte[] {5});
+        List<Supplier<CompletableFuture<?>>> calls = List.of(() -> ipfs.getBlock(cid), () -> ipfs.resolve(cid + "/a"),
+                () -> ipfs.pin(Dags.recursive(cid), n -> { }));
+        for (Supplier<CompletableFuture<?>> call : calls) {
+            SilentMembers members = new SilentMembers();
+            ipfs.addExchange(members);
+            CompletableFuture<?> running = call.get();
+            until("the members are asked", () -> members.isAsked);
+            running.cancel(true);
+            until("the search has ended", () -> members.isClosed);
+        }
+    }
+
+    private static final class SilentMembers implements BlockExchange, BlockSession {
+        volatile boolean isAsked;
+        volatile boolean isClosed;
+
+        @Override
+        public BlockSession open(Collection<PeerId> first, BlockReceiver receiver) {
+            return this;
+        }
+
+        @Override
+        public CompletionStage<Void> fetch(Cid cid) {
+            isAsked = true;
+            return new CompletableFuture<>();
+        }
+
+        @Override
+        public void close() {
+            isClosed = true;
+        }
+
+        @Override
+        public void arrived(Cid cid) {
+            // nobody waits
+        }
     }
 
     @Test

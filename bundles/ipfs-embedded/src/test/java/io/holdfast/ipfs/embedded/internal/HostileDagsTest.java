@@ -122,6 +122,29 @@ class HostileDagsTest {
     }
 
     @Test
+    void blocksBelowNestedIdentityCidsAreKept() throws Exception {
+        Cid next = victim.root();
+        for (int i = 0; i < 10; i++) {
+            next = Cid.v1(Cid.DAG_PB, Multihash.of(Multihash.IDENTITY, node(next.toBytes())));
+        }
+        ipfs.unpin(victim.root()).join();
+        ipfs.pin(Dags.recursive(put(node(next.toBytes()))), n -> { }).join();
+        collectAllThatMayGo();
+        assertVictimIsWhole();
+    }
+
+    @Test
+    void aMultihashBeyond255BytesIsRefusedButAnOldRecordOfOneIsRead(@TempDir Path folder) throws Exception {
+        Multihash hash = Multihash.of("blake3", new byte[300]);
+        assertThatThrownBy(() -> ipfs.putBlock(Cid.v1(Cid.RAW, hash), ByteBuffer.allocate(5)).join())
+                .hasMessageContaining("multihash of 303 bytes: expected at most 255");
+        try (Segments segments = new Segments(folder, 1 << 20)) {
+            Location written = segments.append(hash, Location.UNKNOWN, ByteBuffer.allocate(5), 0);
+            assertThat(segments.get(written.segment()).scan(0, 0)).isEqualTo(new Segment.Found(hash, written, Segment.HEADER));
+        }
+    }
+
+    @Test
     void aVeryDeepDagIsWalked() throws Exception {
         Cid next = victim.root();
         for (int i = 0; i < 20_000; i++) {

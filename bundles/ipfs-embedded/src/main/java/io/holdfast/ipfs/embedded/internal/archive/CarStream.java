@@ -3,15 +3,14 @@ package io.holdfast.ipfs.embedded.internal.archive;
 import io.holdfast.model.Cid;
 import io.holdfast.model.Multihash;
 import io.holdfast.unixfs.BlockSource;
+import io.holdfast.unixfs.DagWalker;
+import io.holdfast.unixfs.DagWalker.Step;
 import io.holdfast.unixfs.EntityLinks;
 import io.holdfast.unixfs.UnixFs;
 import io.holdfast.unixfs.UnixFsNode;
+import io.holdfast.unixfs.WalkScale;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -19,28 +18,23 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A DAG as a CAR of version 1: first the blocks that prove the path to it, then its own, depth first. It keeps one path and the CIDs of
- * the last 65536 blocks in memory. Source: the CARv1 and trustless gateway specifications.
+ * A DAG as a CAR of version 1: first the blocks that prove the path to it, then its own, depth first. Close it if you stop before the
+ * end. Source: the CARv1 and trustless gateway specifications.
  */
 @NullMarked
-public final class CarStream implements ByteStream {
+public final class CarStream implements ByteStream, AutoCloseable {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0).asReadOnlyBuffer();
-
-    /**
-     * A block to be sent.
-     *
-     * @param start position in the file that it is a part of
-     * @param inner whether blocks below it are wanted too
-     */
-    private record Node(Cid cid, long start, boolean inner) {}
+    private static final Cid EMPTY_BLOCK = Cid.parse("bafkqaaa");
+    private static final int SKIPS_PER_PROBE = 1024;
 
     private final BlockSource source;
     private final CarOptions options;
     private final Cid top;
-    private final Deque<Iterator<Node>> open = new ArrayDeque<>();
-    private final RecentBlocks sent = new RecentBlocks();
-    private long fileSize = -1;
+    /** The range of each step is the wanted part of the file, counted from the first byte of the step's block. */
+    private final DagWalker walker = new DagWalker(WalkScale.DAG);
+    private boolean isRangeOfFile;
     private boolean begun;
+    private long skipped;
 
     /**
      * Begins with the header.
@@ -52,10 +46,8 @@ public final class CarStream implements ByteStream {
         this.source = source;
         this.options = options;
         this.top = top;
-        List<Node> first = new ArrayList<>();
-        path.forEach(cid -> first.add(new Node(cid, 0, false)));
-        first.add(new Node(top, 0, options.scope() != CarOptions.Scope.BLOCK));
-        open.push(first.iterator());
+        walker.push(new Step(top, options.scope() == CarOptions.Scope.BLOCK ? 0 : Step.UNLIMITED));
+        walker.pushAll(steps -> path.forEach(cid -> steps.accept(new Step(cid, 0))));
     }
 
     @Override
@@ -64,60 +56,71 @@ public final class CarStream implements ByteStream {
             begun = true;
             return CompletableFuture.completedFuture(header(top));
         }
-        for (Node node = advance(); node != null; node = advance()) {
-            Node next = node;
-            if (next.cid().multihash().code() == Multihash.IDENTITY) {
-                // its bytes are in the CID, so it must not be sent
-                descend(next, ByteBuffer.wrap(next.cid().multihash().digest()));
-                continue;
-            }
-            boolean again = !options.duplicates() && !sent.add(next.cid());
-            // where only a part of a file is wanted, a block that comes again may lead to other ones
-            if (!again || options.range() != null && next.inner()) {
-                return source.get(next.cid()).thenApply(block -> {
-                    descend(next, block);
-                    return again ? NOTHING : section(next.cid(), block);
-                });
-            }
+        Step step = walker.next();
+        if (step == null) {
+            close();
+            return CompletableFuture.completedFuture(null);
         }
-        return CompletableFuture.completedFuture(null);
+        if (!options.duplicates() && !walker.visit(step)) {
+            return skip();
+        }
+        Cid cid = step.cid();
+        if (cid.multihash().code() == Multihash.IDENTITY) {
+            // its bytes are in the CID, so it must not be sent
+            descend(step, ByteBuffer.wrap(cid.multihash().digest()));
+            return skip();
+        }
+        // a block can come again with another range, and then leads to other blocks
+        boolean wasSent = !options.duplicates() && isRangeOfFile && !walker.visit(new Step(cid, 0));
+        return source.get(cid).thenApply(block -> {
+            descend(step, block);
+            return wasSent ? NOTHING : section(cid, block);
+        });
     }
 
-    private @Nullable Node advance() {
-        while (!open.isEmpty()) {
-            Iterator<Node> nodes = open.element();
-            if (nodes.hasNext()) {
-                Node next = nodes.next();
-                if (!nodes.hasNext()) {
-                    // let go before going down, so that a chain of blocks takes no memory
-                    open.pop();
-                }
-                return next;
-            }
-            open.pop();
-        }
-        return null;
+    /** The source fails once the client has left. A long run without output therefore reads from it now and then. */
+    private CompletionStage<@Nullable ByteBuffer> skip() {
+        return ++skipped % SKIPS_PER_PROBE == 0 ? source.get(EMPTY_BLOCK).thenApply(block -> NOTHING)
+                : CompletableFuture.completedFuture(NOTHING);
     }
 
-    private void descend(Node node, ByteBuffer block) {
-        if (!node.inner()) {
-            return;
-        }
+    private void descend(Step step, ByteBuffer block) {
         if (options.scope() == CarOptions.Scope.ALL) {
-            open.push(UnixFs.links(node.cid(), block).stream().map(cid -> new Node(cid, 0, true)).iterator());
-            return;
+            walker.expand(step, block);
+        } else if (step.depth() != 0) {
+            pushParts(step.cid().equals(top) ? withRange(step, block) : step, block);
         }
-        if (fileSize < 0) {
-            fileSize = UnixFs.node(node.cid(), block) instanceof UnixFsNode.File file ? file.size() : 0;
-        }
-        open.push(EntityLinks.of(node.cid(), block, node.start()).stream().filter(this::isWanted)
-                .map(part -> new Node(part.cid(), part.start(), true)).iterator());
     }
 
-    private boolean isWanted(EntityLinks.Part part) {
+    private Step withRange(Step root, ByteBuffer block) {
+        long size = UnixFs.node(top, block) instanceof UnixFsNode.File file ? file.size() : 0;
         EntityRange range = options.range();
         // a directory has no bytes to choose from
-        return range == null || fileSize == 0 || range.covers(part.start(), part.length(), fileSize);
+        if (range == null || size == 0) {
+            return root;
+        }
+        isRangeOfFile = true;
+        return new Step(top, Step.UNLIMITED, range.start(size), range.end(size), "");
+    }
+
+    private void pushParts(Step parent, ByteBuffer block) {
+        walker.pushAll(steps -> EntityLinks.forEach(parent.cid(), block, 0, part -> {
+            long from = Math.max(parent.from(), part.start());
+            long end = part.start() + part.length();
+            if (!isRangeOfFile) {
+                steps.accept(new Step(part.cid(), Step.UNLIMITED));
+            } else if (from < Math.min(parent.to(), end)) {
+                // all links that want a whole block make equal steps, so the walk enters it once
+                long to = parent.to() < end ? parent.to() - part.start() : Long.MAX_VALUE;
+                steps.accept(new Step(part.cid(), Step.UNLIMITED, from - part.start(), to, ""));
+            }
+        }));
+    }
+
+    /** Stops the stream and frees its scratch files. Any thread; idempotent. */
+    @Override
+    public void close() {
+        walker.close();
     }
 
     private static ByteBuffer header(Cid root) {

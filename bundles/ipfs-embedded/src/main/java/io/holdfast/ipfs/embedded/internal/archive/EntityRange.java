@@ -29,10 +29,13 @@ record EntityRange(long from, @Nullable Long to) {
         throw new IllegalArgumentException("invalid entity-bytes '" + text + "': expected from:to, such as 0:1023, 1024:* or -1024:*");
     }
 
-    /** Whether a part of a file that has so many bytes lies in this range. */
-    boolean covers(long start, long length, long size) {
-        long first = from < 0 ? Math.max(0, size + from) : from;
-        long last = to == null ? size - 1 : to < 0 ? size + to : to;
-        return length > 0 && start <= last && start + length > first && first <= last;
+    /** The position of the first byte in a file of this size. */
+    long start(long size) {
+        return from < 0 ? Math.max(0, size + from) : from;
+    }
+
+    /** The position after the last byte in a file of this size. */
+    long end(long size) {
+        return to == null || to >= size ? size : (to < 0 ? size + to : to) + 1;
     }
 }

@@ -2,16 +2,12 @@ package io.holdfast.ipfs.embedded.internal.archive;
 
 import io.holdfast.model.Cid;
 import io.holdfast.unixfs.BlockSource;
-import io.holdfast.unixfs.DirectoryReader;
 import io.holdfast.unixfs.EntryAttributes;
 import io.holdfast.unixfs.FileReader;
+import io.holdfast.unixfs.TreeReader;
 import io.holdfast.unixfs.UnixFs;
 import io.holdfast.unixfs.UnixFsNode;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Iterator;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.NullMarked;
@@ -19,29 +15,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A file or directory as a TAR. Its top entry is named after the CID. An entry that would lie outside of it ends the stream with an error.
- * Source: IPIP-288 and the pax format of POSIX.
+ * Close it if you stop before the end. Source: IPIP-288 and the pax format of POSIX.
  */
 @NullMarked
-public final class TarStream implements ByteStream {
+public final class TarStream implements ByteStream, AutoCloseable {
     private static final int BLOCK = 512;
     private static final int MAX_DEPTH = 256;
-
-    /** A directory under way. */
-    private static final class Level {
-        final String path;
-        final DirectoryReader reader;
-        Iterator<UnixFsNode.Entry> entries = List.<UnixFsNode.Entry>of().iterator();
-
-        Level(String path, DirectoryReader reader) {
-            this.path = path;
-            this.reader = reader;
-        }
-    }
+    /** The most characters of a path or of the target of a symbolic link. */
+    private static final int MAX_PATH = 8192;
 
     private final BlockSource source;
     private final Cid root;
-    private final Deque<Level> open = new ArrayDeque<>();
-    private @Nullable FileReader file;
+    private final TreeReader tree;
+    private volatile @Nullable FileReader file;
     private int padding;
     private boolean begun;
     private boolean ended;
@@ -49,6 +35,7 @@ public final class TarStream implements ByteStream {
     public TarStream(BlockSource source, Cid root) {
         this.source = source;
         this.root = root;
+        this.tree = new TreeReader(source);
     }
 
     @Override
@@ -57,27 +44,36 @@ public final class TarStream implements ByteStream {
             begun = true;
             return entry(root.toString(), root);
         }
-        if (file != null) {
-            return file.next().thenApply(bytes -> bytes == null ? endOfFile() : bytes);
+        FileReader current = file;
+        if (current != null) {
+            return current.next().thenApply(bytes -> bytes == null ? endOfFile() : bytes);
         }
-        Level level = open.peek();
-        if (level == null) {
+        if (tree.depth() == 0) {
+            close();
             ByteBuffer end = ended ? null : ByteBuffer.allocate(2 * BLOCK);
             ended = true;
             return CompletableFuture.completedFuture(end);
         }
-        if (level.entries.hasNext()) {
-            UnixFsNode.Entry next = level.entries.next();
-            return entry(TarHeader.path(level.path, next.name()), next.cid());
+        return tree.next().thenCompose(next -> next == null ? CompletableFuture.completedFuture(ByteBuffer.allocate(0))
+                : entry(limited("path", TarHeader.path(tree.path(), next.name())), next.cid()));
+    }
+
+    private static String limited(String what, String text) {
+        if (text.length() > MAX_PATH) {
+            throw new NotArchivableException("no TAR can hold the " + what + " '" + text.substring(0, 100) + "...': it has " + text.length()
+                    + " characters, expected at most " + MAX_PATH);
         }
-        return level.reader.next().thenApply(entries -> {
-            if (entries == null) {
-                open.pop();
-            } else {
-                level.entries = entries.iterator();
-            }
-            return ByteBuffer.allocate(0);
-        });
+        return text;
+    }
+
+    /** Stops the stream and frees its scratch files. Any thread; idempotent. */
+    @Override
+    public void close() {
+        tree.close();
+        FileReader current = file;
+        if (current != null) {
+            current.close();
+        }
     }
 
     private ByteBuffer endOfFile() {
@@ -95,13 +91,13 @@ public final class TarStream implements ByteStream {
                 return TarHeader.file(path, found.size(), attributes);
             }
             if (node instanceof UnixFsNode.Symlink link) {
-                return TarHeader.symlink(path, link.target(), attributes);
+                return TarHeader.symlink(path, limited("link target", link.target()), attributes);
             }
-            if (node instanceof UnixFsNode.Other || open.size() == MAX_DEPTH) {
+            if (node instanceof UnixFsNode.Other || tree.depth() == MAX_DEPTH) {
                 throw new NotArchivableException("no TAR can hold " + path + ": "
                         + (node instanceof UnixFsNode.Other ? "it is " + node.kind() : "it is deeper than " + MAX_DEPTH + " directories"));
             }
-            open.push(new Level(path, new DirectoryReader(source, cid)));
+            tree.enter(cid, path);
             return TarHeader.directory(path, attributes);
         });
     }

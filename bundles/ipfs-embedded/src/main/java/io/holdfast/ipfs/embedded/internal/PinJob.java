@@ -5,66 +5,55 @@ import io.holdfast.model.ClusterException;
 import io.holdfast.model.Multihash;
 import io.holdfast.model.Pin;
 import io.holdfast.spi.ipfs.PinProgress;
+import io.holdfast.unixfs.DagWalker;
+import io.holdfast.unixfs.DagWalker.Step;
 import io.holdfast.unixfs.MalformedBlockException;
-import io.holdfast.unixfs.UnixFs;
+import io.holdfast.unixfs.WalkScale;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Walks a whole DAG in slices, then has it pinned. Leaves known as such are not read. Blocks that are not here are got from other members;
- * meanwhile the walk goes on beside them. So it keeps a few blocks and one path in memory, however large the DAG is.
+ * Checks that all blocks of a pin are stored, and then records the pin. It works in time slices and does not read known leaves.
+ * It fetches missing blocks from other members, and continues with their siblings meanwhile.
  */
-final class PinWalk {
+@NullMarked
+final class PinJob {
     private static final long SLICE_NANOS = 10_000_000;
     private static final int REPORT_EVERY = 256;
-
-    /** Nodes with the same parent. */
-    private static final class Level {
-        private final List<Cid> children;
-        /** How many more levels may follow. */
-        private final int depth;
-        private int next;
-
-        Level(List<Cid> children, int depth) {
-            this.children = children;
-            this.depth = depth;
-        }
-    }
 
     private final BlockStore blocks;
     private final PinTable pins;
     private final Work work;
-    private final MissingBlocks lacking;
+    private final FetchWindow fetches;
     private final Cid root;
     private final int maxDepth;
     private final PinTable.Kind kind;
     private final LongConsumer progress;
     private final CompletableFuture<Void> result;
-    private final Deque<Level> path = new ArrayDeque<>();
-    private final Walked walked = new Walked();
+    private final DagWalker walker = new DagWalker(WalkScale.DAG);
     /** How often there was a reason to go on since the walk last stood still. */
     private final AtomicInteger signals = new AtomicInteger();
     private long seen;
     private volatile long told;
 
-    /** @param lacking makes what gets the blocks that are not here, and tells of each */
-    PinWalk(BlockStore blocks, PinTable pins, Work work, Function<BiConsumer<Cid, Throwable>, MissingBlocks> lacking, Pin pin,
+    /** @param fetches opens the window, which reports each fetched block to its argument */
+    PinJob(BlockStore blocks, PinTable pins, Work work, Function<BiConsumer<Cid, @Nullable Throwable>, FetchWindow> fetches, Pin pin,
             LongConsumer progress, CompletableFuture<Void> result) {
         this.blocks = blocks;
         this.pins = pins;
         this.work = work;
-        this.lacking = lacking.apply(this::fetched);
+        this.fetches = fetches.apply(this::fetched);
         this.root = pin.cid();
         this.kind = PinTable.Kind.ofDepth(pin.maxDepth());
-        this.maxDepth = pin.maxDepth() < 0 ? Integer.MAX_VALUE : pin.maxDepth();
+        this.maxDepth = pin.maxDepth();
         this.progress = progress;
         this.result = result;
     }
@@ -74,7 +63,7 @@ final class PinWalk {
     }
 
     PinProgress progress() {
-        return new PinProgress(root, told, lacking.bytes());
+        return new PinProgress(root, told, fetches.bytes());
     }
 
     private void tell() {
@@ -88,11 +77,14 @@ final class PinWalk {
                 // behind an unpin that is on its way to the disk
                 pins.change(root, kind, result);
             } else {
-                path.push(new Level(List.of(root), maxDepth));
+                walker.push(new Step(root, maxDepth));
                 goOn();
             }
         });
-        result.whenComplete((pinned, e) -> lacking.close());
+        result.whenComplete((pinned, e) -> {
+            fetches.close();
+            walker.close();
+        });
     }
 
     /** Any thread; only one slice runs at a time. */
@@ -115,7 +107,7 @@ final class PinWalk {
             }
         }
         tell();
-        if (path.isEmpty() && lacking.isIdle()) {
+        if (!walker.hasNext() && fetches.isIdle()) {
             pins.change(root, kind, result);
         } else if (!signals.compareAndSet(before, 0)) {
             work.run(result, this::slice);
@@ -124,33 +116,28 @@ final class PinWalk {
 
     /** Looks at one more node; false = the walk is at its end, or waits for blocks. */
     private boolean step() throws IOException {
-        List<MissingBlocks.Node> come = lacking.poll();
-        come.forEach(node -> path.push(new Level(List.of(node.cid()), node.depth())));
-        if (path.isEmpty() || lacking.isFull()) {
-            // nobody tells again of others that have come too
-            return !come.isEmpty();
+        List<Step> arrived = fetches.poll();
+        arrived.forEach(walker::push);
+        Step next = fetches.isFull() ? null : walker.next();
+        if (next == null) {
+            // more blocks may have arrived, and no further signal comes for them
+            return !arrived.isEmpty();
         }
-        Level level = path.peek();
-        Cid next = level.children.get(level.next++);
-        if (level.next == level.children.size()) {
-            // let go before going down, so that a chain of nodes takes no memory
-            path.pop();
-        }
-        if (!visit(next, level.depth)) {
-            fetch(next, level.depth);
+        if (!visit(next)) {
+            fetch(next);
         }
         return true;
     }
 
-    private void fetch(Cid cid, int depth) {
+    private void fetch(Step step) {
         try {
-            lacking.fetch(new MissingBlocks.Node(cid, depth));
+            fetches.fetch(step);
         } catch (ClusterException.NotFound e) {
-            throw missing(cid, e);
+            throw missing(step.cid(), e);
         }
     }
 
-    private void fetched(Cid cid, Throwable e) {
+    private void fetched(Cid cid, @Nullable Throwable e) {
         if (e == null) {
             goOn();
         } else {
@@ -159,9 +146,10 @@ final class PinWalk {
     }
 
     /** False = the block is not here. */
-    private boolean visit(Cid cid, int depth) throws IOException {
+    private boolean visit(Step step) throws IOException {
+        Cid cid = step.cid();
         if (cid.multihash().code() == Multihash.IDENTITY) {
-            descend(cid, depth);
+            descend(step);
             return true;
         }
         Location at = blocks.visit(cid.multihash());
@@ -171,15 +159,15 @@ final class PinWalk {
         if (++seen % REPORT_EVERY == 0) {
             tell();
         }
-        if (depth > 0 && cid.codec() != Cid.RAW && at.leaf() != cid.codec()) {
-            descend(cid, depth);
+        if (step.depth() != 0 && cid.codec() != Cid.RAW && at.leaf() != cid.codec()) {
+            descend(step);
         }
         return true;
     }
 
-    private void descend(Cid cid, int depth) throws IOException {
-        // with a limited depth the same node may have to be walked again from higher up
-        if (kind == PinTable.Kind.RECURSIVE && (!walked.add(cid) || knownWhole(cid))) {
+    private void descend(Step step) throws IOException {
+        Cid cid = step.cid();
+        if (!walker.visit(step) || (kind == PinTable.Kind.RECURSIVE && knownWhole(cid))) {
             return;
         }
         byte[] bytes = blocks.get(cid);
@@ -187,22 +175,21 @@ final class PinWalk {
             throw missing(cid, new ClusterException.NotFound("it is damaged"));
         }
         try {
-            List<Cid> links = UnixFs.links(cid, ByteBuffer.wrap(bytes));
-            if (!links.isEmpty() && depth > 0) {
-                path.push(new Level(links, depth == Integer.MAX_VALUE ? depth : depth - 1));
-            }
+            walker.expand(step, ByteBuffer.wrap(bytes));
         } catch (MalformedBlockException e) {
-            throw new ClusterException.Refused("block " + cid + " cannot be walked (needed by " + root + "): " + e.getMessage());
+            throw new ClusterException.Refused(
+                    "block " + BlockRules.quote(cid) + " cannot be walked (needed by " + root + "): " + e.getMessage());
         }
     }
 
     /** Another pin vouches for this part; not while garbage is collected, when that pin may just be going. */
     private boolean knownWhole(Cid cid) throws IOException {
-        return cid != root && !blocks.isMarking() && pins.kind(cid) == PinTable.Kind.RECURSIVE;
+        return !cid.equals(root) && !blocks.isMarking() && pins.kind(cid) == PinTable.Kind.RECURSIVE;
     }
 
     private ClusterException missing(Cid cid, ClusterException why) {
-        String what = "block not found: " + cid + (cid.equals(root) ? "" : " (needed by " + root + ")") + ": " + why.getMessage();
+        String what = "block not found: " + BlockRules.quote(cid) + (cid.equals(root) ? "" : " (needed by " + root + ")")
+                + ": " + why.getMessage();
         // a full disk or a busy node must stay what it is
         return why instanceof ClusterException.NotFound ? new ClusterException.NotFound(what) : why;
     }

@@ -7,6 +7,7 @@ import io.holdfast.model.PeerId;
 import io.holdfast.spi.exchange.BlockExchange;
 import io.holdfast.spi.exchange.BlockReceiver;
 import io.holdfast.spi.exchange.BlockSession;
+import io.holdfast.unixfs.DagWalker.Step;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -20,9 +21,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The blocks that one pin lacks: they are got from other members of the cluster, so many at a time. For one thread at a time. */
+/** Fetches the blocks that one pin lacks from other members, a limited number at a time. For one thread at a time. */
 @NullMarked
-final class MissingBlocks implements AutoCloseable {
+final class FetchWindow implements AutoCloseable {
     /** Blocks that may always be asked for at a time; kubo asks for as many. */
     private static final int LEAST = 32;
     /** The same, when they are so small that a distant member would have nothing to do most of the time. */
@@ -30,26 +31,24 @@ final class MissingBlocks implements AutoCloseable {
     /** What is asked for beyond {@link #LEAST} may have so many bytes, by the size of those that have come. */
     private static final long WINDOW = 8 << 20;
 
-    /** A place in a DAG. @param depth how many levels below it are wanted too */
-    record Node(Cid cid, int depth) {}
-
     private final Supplier<@Nullable BlockExchange> exchange;
     private final BlockReceiver store;
     private final Collection<PeerId> holders;
     private final BiConsumer<Cid, @Nullable Throwable> told;
-    private final Map<Multihash, List<Node>> awaited = new HashMap<>();
+    private final Map<Multihash, List<Step>> awaited = new HashMap<>();
     private final Queue<Multihash> arrived = new ConcurrentLinkedQueue<>();
     private final LongAdder bytes = new LongAdder();
-    private int nodes;
+    private int steps;
     private long blocks;
     private volatile @Nullable BlockSession session;
+    private volatile boolean isClosed;
 
     /**
      * @param exchange gives null while there is none
      * @param holders  the members to ask first
      * @param told     is called, on any thread, when a block is in the store, or with the reason when it cannot be got
      */
-    MissingBlocks(Supplier<@Nullable BlockExchange> exchange, BlockReceiver store, Collection<PeerId> holders,
+    FetchWindow(Supplier<@Nullable BlockExchange> exchange, BlockReceiver store, Collection<PeerId> holders,
             BiConsumer<Cid, @Nullable Throwable> told) {
         this.exchange = exchange;
         this.store = store;
@@ -59,26 +58,29 @@ final class MissingBlocks implements AutoCloseable {
 
     /** Whether no more may be asked for now. */
     boolean isFull() {
-        return nodes >= MOST || nodes >= LEAST && nodes * bytes.sum() >= WINDOW * blocks;
+        return steps >= MOST || steps >= LEAST && steps * bytes.sum() >= WINDOW * blocks;
     }
 
     /** Whether nothing is awaited. */
     boolean isIdle() {
-        return nodes == 0;
+        return steps == 0;
     }
 
-    /** Gets the block of this node. */
-    void fetch(Node node) {
-        nodes++;
-        Multihash hash = node.cid().multihash();
-        List<Node> same = awaited.computeIfAbsent(hash, h -> new ArrayList<>(1));
-        same.add(node);
+    /** Gets the block of this step. */
+    void fetch(Step step) {
+        if (!BlockRules.canFetch(step.cid())) {
+            throw new ClusterException.NotFound("members are asked only for CIDs of at most " + BlockRules.MAX_CID + " bytes");
+        }
+        steps++;
+        Multihash hash = step.cid().multihash();
+        List<Step> same = awaited.computeIfAbsent(hash, h -> new ArrayList<>(1));
+        same.add(step);
         if (same.size() == 1) {
-            open().fetch(node.cid()).whenComplete((stored, e) -> {
+            open().fetch(step.cid()).whenComplete((stored, e) -> {
                 if (e == null) {
                     arrived.add(hash);
                 }
-                told.accept(node.cid(), e);
+                told.accept(step.cid(), e);
             });
         }
     }
@@ -95,6 +97,9 @@ final class MissingBlocks implements AutoCloseable {
                 return store.receive(cid, block);
             });
             session = open;
+            if (isClosed) {
+                open.close();
+            }
         }
         return open;
     }
@@ -104,14 +109,14 @@ final class MissingBlocks implements AutoCloseable {
         return bytes.sum();
     }
 
-    /** The nodes of a block that has come; none when there is none. */
-    List<Node> poll() {
+    /** The steps of a block that has come; none when there is none. */
+    List<Step> poll() {
         Multihash hash = arrived.poll();
-        List<Node> came = hash == null ? null : awaited.remove(hash);
+        List<Step> came = hash == null ? null : awaited.remove(hash);
         if (came == null) {
             return List.of();
         }
-        nodes -= came.size();
+        steps -= came.size();
         blocks++;
         return came;
     }
@@ -119,6 +124,7 @@ final class MissingBlocks implements AutoCloseable {
     /** Stops what is under way; any thread. */
     @Override
     public void close() {
+        isClosed = true;
         BlockSession open = session;
         if (open != null) {
             open.close();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.testkit.exchange.FakeExchange;
+import io.holdfast.unixfs.DagWalker.Step;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,10 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class MissingBlocksTest {
+class FetchWindowTest {
     private final Deque<CompletableFuture<ByteBuffer>> asked = new ArrayDeque<>();
     private final List<Throwable> told = new ArrayList<>();
-    private final MissingBlocks missing = new MissingBlocks(() -> new FakeExchange(cid -> {
+    private final FetchWindow missing = new FetchWindow(() -> new FakeExchange(cid -> {
         asked.add(new CompletableFuture<>());
         return asked.getLast();
     }), (cid, block) -> CompletableFuture.completedFuture(null), List.of(), (cid, e) -> told.add(e));
@@ -32,7 +33,7 @@ class MissingBlocksTest {
     }
 
     private void fetch(int n) {
-        missing.fetch(new MissingBlocks.Node(Cid.ofRaw(ByteBuffer.allocate(4).putInt(n).array()), n));
+        missing.fetch(new Step(Cid.ofRaw(ByteBuffer.allocate(4).putInt(n).array()), n));
     }
 
     @ParameterizedTest
@@ -63,9 +64,9 @@ class MissingBlocksTest {
 
     @Test
     void saysThatThereIsNoNetwork() {
-        MissingBlocks alone = new MissingBlocks(() -> null, (cid, block) -> CompletableFuture.completedFuture(null), List.of(),
+        FetchWindow alone = new FetchWindow(() -> null, (cid, block) -> CompletableFuture.completedFuture(null), List.of(),
                 (cid, e) -> {});
-        MissingBlocks.Node root = new MissingBlocks.Node(Cid.ofRaw(new byte[0]), 0);
+        Step root = new Step(Cid.ofRaw(new byte[0]), 0);
         assertThatThrownBy(() -> alone.fetch(root)).isInstanceOf(ClusterException.NotFound.class).hasMessageContaining("no network");
         alone.close();
     }
