@@ -79,7 +79,7 @@ final class Blocks {
     /** Whether this is a block of a kind that kubo can import, and has no links. */
     static boolean isLeaf(Cid cid, ByteBuffer data) {
         try {
-            return cid.codec() == Cid.RAW || cid.codec() == Cid.DAG_PB && UnixFs.links(cid, data).isEmpty();
+            return cid.codec() == Cid.RAW || cid.codec() == Cid.DAG_PB && UnixFs.forEachLink(cid, data, link -> { }) == 0;
         } catch (RuntimeException e) {
             // kubo takes any bytes by themselves
             return false;

@@ -118,7 +118,7 @@ public final class BlockSupply {
     }
 
     private void help(RunningPin pin, BlockExchange members) {
-        CompletableFuture<Void> walk = new DagWalk(daemon, members, pin, timer).begin();
+        CompletableFuture<Void> walk = new SupplyJob(daemon, members, pin, timer).begin();
         walks.put(pin, walk);
         walk.whenCompleteAsync((done, e) -> {
             walks.remove(pin);

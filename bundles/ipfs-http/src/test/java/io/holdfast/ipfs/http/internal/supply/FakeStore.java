@@ -8,7 +8,6 @@ import io.holdfast.spi.exchange.BlockReceiver;
 import io.holdfast.spi.exchange.BlockSession;
 import io.holdfast.testkit.exchange.FakeExchange;
 import io.holdfast.testkit.ipfs.DagPb;
-import io.holdfast.unixfs.UnixFs;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
@@ -38,7 +37,8 @@ final class FakeStore implements DaemonStore, BlockExchange {
         refusal = reason;
     }
 
-    private CompletableFuture<ByteBuffer> get(Cid cid) {
+    @Override
+    public CompletableFuture<ByteBuffer> get(Cid cid) {
         asked.add(cid);
         byte[] block = blocks.get(cid);
         return block == null ? CompletableFuture.failedFuture(new ClusterException.NotFound("no block " + cid))
@@ -46,8 +46,8 @@ final class FakeStore implements DaemonStore, BlockExchange {
     }
 
     @Override
-    public CompletableFuture<List<Cid>> links(Cid cid) {
-        return get(cid).thenApply(block -> UnixFs.links(cid, block));
+    public CompletableFuture<?> stat(Cid cid) {
+        return get(cid);
     }
 
     @Override
