@@ -62,6 +62,7 @@ public final class CatFeed implements Feed<ByteBuffer> {
     public void close() {
         // whoever has left waits for nothing: the daemon may stop looking
         file.toCompletableFuture().cancel(true);
+        reader.thenAccept(FileReader::close);
         underWay.forEach(block -> block.cancel(true));
     }
 }

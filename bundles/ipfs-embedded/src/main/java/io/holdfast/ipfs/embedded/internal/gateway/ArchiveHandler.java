@@ -31,7 +31,8 @@ final class ArchiveHandler {
         return x.source().get(x.cid()).thenCompose(top -> {
             x.attach(path.root() + (path.name().isEmpty() ? "" : "_" + path.name()) + ".car");
             x.answer().strictType(options.mediaType()).header("Accept-Ranges", "none");
-            return x.answer().stream(new GatheredStream(new CarStream(x.source(), x.proof(), x.cid(), options)));
+            CarStream car = new CarStream(x.source(), x.proof(), x.cid(), options);
+            return x.answer().stream(new GatheredStream(car)).whenComplete((sent, e) -> car.close());
         });
     }
 
@@ -49,7 +50,8 @@ final class ArchiveHandler {
             }
             x.attach(cid + ".tar");
             x.answer().strictType(ResponseFormat.TAR.mediaType());
-            return x.answer().stream(new GatheredStream(new TarStream(x.source(), cid)));
+            TarStream tar = new TarStream(x.source(), cid);
+            return x.answer().stream(new GatheredStream(tar)).whenComplete((sent, e) -> tar.close());
         });
     }
 }

@@ -56,8 +56,10 @@ final class FileHandler {
                     ContentDisposition.of(x.request().isDownload(), name.isEmpty() ? file.cid().toString() : name));
         }
         ByteRange range = x.answer().range(file.size());
+        ByteRange wanted = range == null ? new ByteRange(0, file.size()) : range;
+        FileReader reader = new FileReader(x.source(), file, wanted.offset(), wanted.length());
         return type(x, file, name, range).thenCompose(type -> x.answer().header("Content-Type", type)
-                .send(range, file.size(), part -> new FileReader(x.source(), file, part.offset(), part.length())::next));
+                .send(range, file.size(), part -> reader::next)).whenComplete((sent, e) -> reader.close());
     }
 
     private static CompletionStage<String> type(Exchange x, UnixFsNode.File file, String name, @Nullable ByteRange range) {
@@ -73,7 +75,8 @@ final class FileHandler {
     }
 
     private static CompletionStage<String> sniff(BlockSource source, UnixFsNode.File file) {
-        return new FileReader(source, file, 0, ContentTypes.SNIFFED).next()
+        FileReader reader = new FileReader(source, file, 0, ContentTypes.SNIFFED);
+        return reader.next().whenComplete((bytes, e) -> reader.close())
                 .thenApply(bytes -> ContentTypes.sniff(bytes, bytes.remaining() == file.size()));
     }
 
@@ -108,6 +111,8 @@ final class FileHandler {
             return x.unchanged();
         }
         x.answer().header("Content-Type", HtmlPage.TYPE);
-        return x.answer().stream(new GatheredStream(new DirectoryPage(x.request().path(), new DirectoryReader(x.source(), cid))));
+        DirectoryReader entries = new DirectoryReader(x.source(), cid);
+        return x.answer().stream(new GatheredStream(new DirectoryPage(x.request().path(), entries)))
+                .whenComplete((sent, e) -> entries.close());
     }
 }
