@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class ShardedBlocks implements BlockOutput {
+    /** The index of the shards stays in memory, with about 45 bytes for each. */
+    private static final int MAX_SHARDS = 100_000;
     private static final int REMEMBERED = 256;
 
     private final String name;
@@ -158,6 +160,10 @@ final class ShardedBlocks implements BlockOutput {
     }
 
     private CompletionStage<Void> begin() {
+        if (number == MAX_SHARDS) {
+            return CompletableFuture.failedFuture(new ClusterException.Invalid("parameter shard-size: found " + shardSize
+                    + ", expected a size that splits this content into at most " + MAX_SHARDS + " shards"));
+        }
         return pins.place(number)
                 .thenCompose(placed -> outputs.apply(placed).thenAccept(output -> shard = new Shard(placed, opened(output))));
     }
