@@ -70,6 +70,8 @@ final class Node {
     /** Starts everything; returns when the last start level is reached, false when the node has stopped itself instead. */
     boolean start() throws StartException {
         List<Path> bundles = home.bundles();
+        // unixfs is a plain library and cannot read the properties of the framework
+        System.setProperty("holdfast.scratch", data.cache().toString());
         try (JarsAhead ahead = new JarsAhead(bundles)) {
             framework = new FrameworkFactory().newFramework(properties());
             framework.init();
