@@ -58,7 +58,8 @@ public final class DagWalker implements AutoCloseable {
         private static Step decode(ByteBuffer in) {
             byte[] cid = new byte[in.getInt()];
             in.get(cid);
-            return new Step(Cid.ofBytes(cid), in.getInt(), in.getLong(), in.getLong(), StandardCharsets.UTF_8.decode(in).toString());
+            return new Step(Cid.ofBytes(cid), in.getInt(), in.getLong(), in.getLong(),
+                    new String(in.array(), in.position(), in.remaining(), StandardCharsets.UTF_8));
         }
     }
 

@@ -117,19 +117,22 @@ final class PinJob {
     /** Looks at one more node; false = the walk is at its end, or waits for blocks. */
     private boolean step() throws IOException {
         List<Step> arrived = fetches.poll();
-        arrived.forEach(walker::push);
+        for (Step step : arrived) {
+            visitOrFetch(step);
+        }
         Step next = fetches.isFull() ? null : walker.next();
         if (next == null) {
             // more blocks may have arrived, and no further signal comes for them
             return !arrived.isEmpty();
         }
-        if (!visit(next)) {
-            fetch(next);
-        }
+        visitOrFetch(next);
         return true;
     }
 
-    private void fetch(Step step) {
+    private void visitOrFetch(Step step) throws IOException {
+        if (visit(step)) {
+            return;
+        }
         try {
             fetches.fetch(step);
         } catch (ClusterException.NotFound e) {
@@ -167,7 +170,7 @@ final class PinJob {
 
     private void descend(Step step) throws IOException {
         Cid cid = step.cid();
-        if (!walker.visit(step) || (kind == PinTable.Kind.RECURSIVE && knownWhole(cid))) {
+        if (!cid.equals(root) && (!walker.visit(step) || knownWhole(cid))) {
             return;
         }
         byte[] bytes = blocks.get(cid);
@@ -184,7 +187,7 @@ final class PinJob {
 
     /** Another pin vouches for this part; not while garbage is collected, when that pin may just be going. */
     private boolean knownWhole(Cid cid) throws IOException {
-        return !cid.equals(root) && !blocks.isMarking() && pins.kind(cid) == PinTable.Kind.RECURSIVE;
+        return kind == PinTable.Kind.RECURSIVE && !blocks.isMarking() && pins.kind(cid) == PinTable.Kind.RECURSIVE;
     }
 
     private ClusterException missing(Cid cid, ClusterException why) {
