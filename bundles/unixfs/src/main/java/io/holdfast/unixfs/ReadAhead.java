@@ -29,7 +29,7 @@ final class ReadAhead {
     /** Requests the block if there is room. */
     void offer(Step step) {
         long weight = weight(step);
-        if (bytes + weight <= MAX_BYTES && !requested.containsKey(step)) {
+        if (bytes + weight <= MAX_BYTES && !requested.containsKey(step) && source.allowsReadAhead()) {
             bytes += weight;
             // a block that is larger than its parent says is dropped, and read again at its turn
             requested.put(step, source.get(step.cid()).thenApply(block -> block.remaining() <= weight ? block : null));

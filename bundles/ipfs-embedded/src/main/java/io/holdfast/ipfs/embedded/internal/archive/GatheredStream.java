@@ -24,7 +24,7 @@ public final class GatheredStream implements ByteStream {
     private final ByteStream small;
     /** Holds copies, because a small piece can be a view of a large block. */
     private ByteArrayOutputStream gathered = new ByteArrayOutputStream();
-    /** A large piece, which follows the gathered bytes without a copy. */
+    /** A large first piece, which needs no copy. */
     private @Nullable ByteBuffer large;
     private boolean ended;
 
@@ -74,7 +74,7 @@ public final class GatheredStream implements ByteStream {
     private void add(@Nullable ByteBuffer piece) {
         if (piece == null) {
             ended = true;
-        } else if (piece.remaining() >= ENOUGH) {
+        } else if (gathered.size() == 0 && piece.remaining() >= ENOUGH) {
             large = piece;
         } else {
             byte[] bytes = new byte[piece.remaining()];
