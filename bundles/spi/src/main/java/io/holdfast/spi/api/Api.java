@@ -21,9 +21,16 @@ public interface Api {
 
     /**
      * Request attribute: a {@code CompletionStage<Void>} that completes when the client has closed its side of the connection before the request was
-     * answered. It may never complete: over TLS and libp2p, and when the client has already sent its next request.
+     * answered. It may never complete if the client has already sent its next request.
      */
     String CLIENT_LEFT = "holdfast.client.left";
+
+    /**
+     * Request attribute: a {@code LongConsumer} that reserves memory from the budget that all Apis share. Call it with the total bytes that
+     * the request is about to hold; the highest total stays reserved until the request ends. It throws {@code ClusterException.NotReady}
+     * if the budget is used up. A request that may last should call it, if only with 0. Thread-safe; does not block.
+     */
+    String RESERVE_MEMORY = "holdfast.memory.reserve";
 
     /** Whether everybody may ask this, without the credentials that the listener demands. Must not block. */
     default boolean isOpen(HttpServletRequest request) {
