@@ -78,7 +78,8 @@ final class Connectors {
 
     private static SocketChannelEndPoint watched(AbstractConnector of, SelectableChannel channel, ManagedSelector selector,
             SelectionKey key) {
-        WatchedSocket socket = new WatchedSocket((SocketChannel) channel, selector, key, of.getScheduler(), of.getExecutor());
+        WatchedSocket socket = new WatchedSocket((SocketChannel) channel, selector, key, of.getScheduler(), of.getExecutor(),
+                of.getConnectionFactory(SslConnectionFactory.class) != null);
         socket.setIdleTimeout(of.getIdleTimeout());
         return socket;
     }

@@ -1,5 +1,6 @@
 package io.holdfast.http.internal;
 
+import io.holdfast.http.internal.budget.ClientTransport;
 import io.holdfast.model.Multiaddr;
 import io.holdfast.spi.host.Stream;
 import java.net.InetSocketAddress;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A stream of a libp2p host as a connection of Jetty's. It holds a few pieces at most, so the slower side sets the pace. */
 @NullMarked
-final class StreamEndPoint extends AbstractEndPoint {
+final class StreamEndPoint extends AbstractEndPoint implements ClientTransport {
     private static final int PIECE = 32 * 1024;
     /** Read ahead: clients send a body in pieces of a few bytes and large ones by turns, and each costs a change of threads. */
     private static final int AHEAD = 8;
@@ -49,6 +50,20 @@ final class StreamEndPoint extends AbstractEndPoint {
     /** Completes when Jetty has closed it, and fails when that was before the end of an answer. */
     CompletionStage<Void> closed() {
         return closed;
+    }
+
+    @Override
+    public int bytesAhead() {
+        synchronized (lock) {
+            return received.stream().mapToInt(ByteBuffer::remaining).sum();
+        }
+    }
+
+    @Override
+    public boolean isClosedByClient() {
+        synchronized (lock) {
+            return !isOpen() || (hasEnded && received.isEmpty());
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.holdfast.http.internal;
 
+import io.holdfast.http.internal.budget.ClientTransport;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -12,17 +13,17 @@ import org.jspecify.annotations.NullMarked;
 /** The clients whose requests are to be told when they leave. Thread-safe. */
 @NullMarked
 final class WatchedClients {
-    private final Map<WatchedSocket, CompletableFuture<Void>> watched = new ConcurrentHashMap<>();
+    private final Map<ClientTransport, CompletableFuture<Void>> watched = new ConcurrentHashMap<>();
     private final Executor executor;
 
     WatchedClients(Executor executor) {
         this.executor = executor;
     }
 
-    /** Completes when the client closes this connection. Over TLS and libp2p it never does. */
+    /** Completes when the client closes this connection. */
     CompletionStage<Void> watch(EndPoint connection) {
         CompletableFuture<Void> left = new CompletableFuture<>();
-        if (connection instanceof WatchedSocket socket) {
+        if (ClientTransport.below(connection) instanceof ClientTransport socket) {
             watched.put(socket, left);
         }
         return left;
@@ -30,7 +31,7 @@ final class WatchedClients {
 
     /** To be called when the request on this connection has ended. */
     void forget(EndPoint connection) {
-        if (connection instanceof WatchedSocket socket) {
+        if (ClientTransport.below(connection) instanceof ClientTransport socket) {
             watched.remove(socket);
         }
     }
@@ -44,7 +45,7 @@ final class WatchedClients {
         });
     }
 
-    private static boolean isClosed(WatchedSocket socket) {
+    private static boolean isClosed(ClientTransport socket) {
         try {
             return socket.isClosedByClient();
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.holdfast.http.internal;
 
+import io.holdfast.http.internal.budget.ClientTransport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
@@ -16,19 +17,32 @@ import org.jspecify.annotations.NullMarked;
  * would break its next request. So one byte is read ahead, as Go's server does, and kept for Jetty if there is one.
  */
 @NullMarked
-final class WatchedSocket extends SocketChannelEndPoint {
-    private final Executor executor;
-    private final ByteBuffer ahead = BufferUtil.allocate(1);
+final class WatchedSocket extends SocketChannelEndPoint implements ClientTransport {
+    /** Room for the alert that a TLS client sends before it closes. */
+    private static final int TLS_AHEAD = 128;
 
-    WatchedSocket(SocketChannel channel, ManagedSelector selector, SelectionKey key, Scheduler scheduler, Executor executor) {
+    private final Executor executor;
+    private final ByteBuffer ahead;
+
+    WatchedSocket(SocketChannel channel, ManagedSelector selector, SelectionKey key, Scheduler scheduler, Executor executor,
+            boolean isTls) {
         super(channel, selector, key, scheduler);
         this.executor = executor;
+        this.ahead = BufferUtil.allocate(isTls ? TLS_AHEAD : 1);
     }
 
     /** Not known, thus false, when the client has already sent more, or while Jetty waits for bytes itself. */
-    boolean isClosedByClient() throws IOException {
+    @Override
+    public boolean isClosedByClient() throws IOException {
         synchronized (ahead) {
-            return !isFillInterested() && !ahead.hasRemaining() && super.fill(ahead) < 0;
+            return !isOpen() || (!isFillInterested() && ahead.remaining() < ahead.capacity() && super.fill(ahead) < 0);
+        }
+    }
+
+    @Override
+    public int bytesAhead() {
+        synchronized (ahead) {
+            return ahead.remaining();
         }
     }
 
