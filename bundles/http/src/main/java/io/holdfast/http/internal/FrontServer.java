@@ -1,5 +1,6 @@
 package io.holdfast.http.internal;
 
+import io.holdfast.http.internal.budget.ClientBudgets;
 import io.holdfast.spi.api.Access;
 import io.holdfast.spi.api.Listeners.Listener;
 import io.holdfast.spi.host.Stream;
@@ -56,6 +57,7 @@ final class FrontServer {
     private final Server server;
     private final Connectors connectors;
     private final WatchedClients clients;
+    private final ClientBudgets budgets = new ClientBudgets();
 
     /** A listener, with the settings that it follows. */
     private record Opened(AbstractConnector connector, HeaderDeadline deadline, FrontSettings settings) {
@@ -67,7 +69,7 @@ final class FrontServer {
     FrontServer(ApiPaths apis, Supplier<Access> access, List<String> slots) {
         QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 4);
         threads.setName("http");
-        server = new Server(threads);
+        server = new Server(threads, null, ClientBudgets.bufferPool());
         server.setErrorHandler(new PlainErrors());
         connectors = new Connectors(server, certificates);
         clients = new WatchedClients(threads);
@@ -78,7 +80,7 @@ final class FrontServer {
             contexts.addHandler(context(slot, new FrontServlet(slot, apis, access, counted, clients)));
         }
         server.setHandler(contexts);
-        tunnel = new StreamConnector(server, new HttpConnectionFactory(http(false)));
+        tunnel = new StreamConnector(server, budgets.connectionFactory(http(false)));
         tunnel.setName(REST);
         HeaderDeadline deadline = new HeaderDeadline();
         tunnel.addBean(deadline, false);
@@ -123,6 +125,7 @@ final class FrontServer {
     /** The figures of all slots. Any thread. */
     void collect(MetricSink sink) {
         requests.forEach(r -> r.collect(sink));
+        budgets.collect(sink);
     }
 
     /** Takes up renewed certificates. To be called every now and then. */
@@ -186,7 +189,7 @@ final class FrontServer {
     }
 
     private Opened open(Address address, FrontSettings s) throws Exception {
-        HttpConnectionFactory factory = new HttpConnectionFactory(http(address.tls() != null));
+        HttpConnectionFactory factory = budgets.connectionFactory(http(address.tls() != null));
         factory.setInputBufferSize(INPUT_BUFFER);
         AbstractConnector connector = connectors.of(address, factory);
         connector.setName(address.slot());
@@ -247,6 +250,7 @@ final class FrontServer {
         open.values().forEach(o -> o.sweep(now));
         tunnelled.sweep(now);
         clients.sweep();
+        budgets.sweep(now);
         retiring.entrySet().removeIf(e -> {
             boolean over = e.getKey().getConnectedEndPoints().isEmpty() || now - e.getValue() > RETIRE.toNanos();
             if (over) {

@@ -1,5 +1,6 @@
 package io.holdfast.http.internal;
 
+import io.holdfast.http.internal.budget.Reservation;
 import io.holdfast.model.ClusterException;
 import io.holdfast.spi.api.Access;
 import io.holdfast.spi.api.Access.Verdict;
@@ -61,10 +62,12 @@ final class FrontServlet extends HttpServlet {
         async.setTimeout(0);
         long began = System.nanoTime();
         requests.begun();
+        Reservation reservation = Reservation.begin(slot, request, response);
         EndPoint connection = connection(request);
         HttpServletRequest from = new RelayedRequest(request, () -> clients.watch(connection));
         HttpServletResponse to = new RelayedResponse(response);
-        answer(apis.of(slot, request.getRequestURI()), api -> handle(api, from, to), from, to, error -> {
+        answer(apis.of(slot, request.getRequestURI()), reservation.admit(from, to, api -> handle(api, from, to)), from, to, error -> {
+            reservation.close();
             if (error != null) {
                 fail(request, response, unwrap(error));
             }
