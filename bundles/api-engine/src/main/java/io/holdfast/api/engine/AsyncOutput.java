@@ -1,5 +1,6 @@
 package io.holdfast.api.engine;
 
+import io.holdfast.model.ClusterException;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 
 /**
  * The body of one answer, written without ever blocking: pieces are queued, and go out as the client takes them. The stage of a
@@ -18,6 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class AsyncOutput implements WriteListener {
     private final ServletOutputStream out;
+    private final LongConsumer reserve;
     private final Queue<Piece> queue = new ConcurrentLinkedQueue<>();
     private final AtomicInteger work = new AtomicInteger();
     private final AtomicLong pending = new AtomicLong();
@@ -30,21 +33,27 @@ public final class AsyncOutput implements WriteListener {
 
     private record Piece(byte[] bytes, CompletableFuture<Void> written) {}
 
-    public AsyncOutput(ServletOutputStream out) {
+    /** @param reserve gets the number of unsent bytes; if it refuses them, the answer fails */
+    AsyncOutput(ServletOutputStream out, LongConsumer reserve) {
+        this.reserve = reserve;
         this.out = out;
     }
 
     /** Queues these bytes, which must not change any more. Status and headers must be set before the first call. */
     public CompletionStage<Void> write(byte[] bytes) {
         Piece piece = new Piece(bytes, new CompletableFuture<>());
-        pending.addAndGet(bytes.length);
+        try {
+            reserve.accept(pending.addAndGet(bytes.length));
+        } catch (ClusterException.NotReady busy) {
+            failure = busy;
+        }
         queue.add(piece);
         boolean first;
         synchronized (queue) {
             first = !started;
             started = true;
         }
-        if (first) {
+        if (first && failure == null) {
             waitingSince = System.nanoTime();
             out.setWriteListener(this);
         } else {

@@ -15,11 +15,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 
 /** One request and its answer. Whoever answers it completes {@link #done}, once; nothing here blocks. */
 public final class Exchange {
     /** Up to here Jetty keeps the body in its own buffer, so a plain write cannot block. */
     private static final int SMALL = 4 * 1024;
+    /** An answer of this size needs no reservation, so a pin is answered even if transfers are refused. */
+    private static final int UNRESERVED = 16 * 1024;
     private static final String LINES = "application/x-ndjson";
 
     public final HttpServletRequest request;
@@ -33,6 +36,8 @@ public final class Exchange {
     /** Bytes of the body, for the access log. */
     public volatile long sent;
     private boolean headed;
+    private volatile LongConsumer budget;
+    private volatile long reserved;
 
     public Exchange(HttpServletRequest request, HttpServletResponse response, Map<String, List<String>> headers, OpenOutputs outputs,
             Lasting lasting,
@@ -50,11 +55,61 @@ public final class Exchange {
         lasting.hold(this, leave);
     }
 
+    /**
+     * Reserves the memory that this request holds besides its unsent output, until the request ends.
+     *
+     * @param bytes the total, not an increment
+     * @throws ClusterException.NotReady if the node's budget is used up
+     */
+    public void reserve(long bytes) {
+        reserve(bytes, 0);
+    }
+
+    /** As {@link #reserve(long)}, with room for output that is still to be written. */
+    public void reserve(long bytes, long output) {
+        charge(bytes + output);
+        reserved = bytes;
+    }
+
+    private void reserveOutput(long unsent) {
+        if (unsent > UNRESERVED) {
+            charge(reserved + unsent);
+        }
+    }
+
+    private void charge(long bytes) {
+        if (done.isDone()) {
+            return;
+        }
+        if (budget == null) {
+            budget = request.getAttribute(Api.RESERVE_MEMORY) instanceof LongConsumer front ? front : unlimited -> {};
+        }
+        budget.accept(bytes);
+    }
+
+    /** Runs this if the client leaves before the request ends. */
+    private void whenClientLeaves(Runnable action) {
+        if (request.getAttribute(Api.CLIENT_LEFT) instanceof CompletionStage<?> left) {
+            left.thenRun(action);
+        }
+    }
+
+    /** Ends this request if its client leaves. */
+    public void endWithClient() {
+        whenClientLeaves(() -> done.completeExceptionally(new IOException("the client has left")));
+    }
+
     /** Cancels this look-up if the client leaves before it ends. Not for changes: a cancelled change may still be applied. */
     public <T> CompletionStage<T> whileClientWaits(CompletionStage<T> lookup) {
         CompletableFuture<T> running = lookup.toCompletableFuture();
-        if (!running.isDone() && request.getAttribute(Api.CLIENT_LEFT) instanceof CompletionStage<?> left) {
-            left.thenRun(() -> running.cancel(true));
+        if (!running.isDone()) {
+            try {
+                reserve(reserved);
+                whenClientLeaves(() -> running.cancel(true));
+            } catch (ClusterException.NotReady busy) {
+                running.cancel(true);
+                return CompletableFuture.failedFuture(busy);
+            }
         }
         return running.exceptionallyCompose(e -> CompletableFuture
                 .failedFuture(running.isCancelled() ? new ClusterException.Refused("the look-up was cancelled") : e));
@@ -130,6 +185,10 @@ public final class Exchange {
     }
 
     public void error(Failure failure) {
+        if (done.isDone()) {
+            // the response may belong to the connection's next request by now
+            return;
+        }
         if (failure.retryAfter() > 0) {
             response.setHeader("Retry-After", Long.toString(failure.retryAfter()));
         }
@@ -149,9 +208,15 @@ public final class Exchange {
                 response.getOutputStream().write(body);
                 done.complete(null);
             } else {
+                reserveOutput(body.length);
                 response.setContentLength(body.length);
                 finishWith(output().write(body));
             }
+        } catch (ClusterException.NotReady busy) {
+            response.setHeader("Content-Encoding", null);
+            response.setHeader("Content-Type", "application/json");
+            response.setHeader("Cache-Control", "no-store");
+            error(busy);
         } catch (IOException | IllegalStateException e) {
             done.completeExceptionally(e);
         }
@@ -170,7 +235,7 @@ public final class Exchange {
 
     /** The asynchronous way to write the body; to be asked for once. Watched: a client that stops reading is given up. */
     public AsyncOutput output() throws IOException {
-        AsyncOutput output = new AsyncOutput(response.getOutputStream());
+        AsyncOutput output = new AsyncOutput(response.getOutputStream(), this::reserveOutput);
         outputs.watch(output, this);
         return output;
     }

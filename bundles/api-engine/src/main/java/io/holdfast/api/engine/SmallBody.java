@@ -12,6 +12,8 @@ import java.util.function.Consumer;
 public final class SmallBody implements ReadListener {
     private static final int MOST = 4 * 1024;
     private static final int FIRST = 1024;
+    /** JSON with many short keys takes so many times its size when it is parsed. */
+    private static final int PARSED = 16;
     // what is longer is read on for a while: closing a connection with unread input would reset it, and the answer would be lost
     private static final int READ_ON = 1 << 20;
     private static final long MAX_MILLIS = 10_000;
@@ -23,6 +25,7 @@ public final class SmallBody implements ReadListener {
     private byte[] buffer = new byte[FIRST];
     private int size;
     private long bytes;
+    private ClusterException.NotReady busy;
 
     private SmallBody(Exchange exchange, int most, Consumer<byte[]> handler) throws IOException {
         this.most = most;
@@ -40,7 +43,7 @@ public final class SmallBody implements ReadListener {
     public static void read(Exchange exchange, Timer timer, int most, Consumer<byte[]> handler) {
         try {
             SmallBody body = new SmallBody(exchange, most, handler);
-            timer.after(MAX_MILLIS, body::late);
+            timer.unlessDone(exchange.done, MAX_MILLIS, body::late);
             body.in.setReadListener(body);
         } catch (IOException e) {
             exchange.done.completeExceptionally(e);
@@ -56,11 +59,11 @@ public final class SmallBody implements ReadListener {
     @Override
     public void onDataAvailable() throws IOException {
         while (in.isReady() && !in.isFinished()) {
-            if (size == buffer.length && size <= most) {
-                buffer = Arrays.copyOf(buffer, Math.min(2 * size, most + 1));
+            if (size == buffer.length && size <= most && busy == null) {
+                grow();
             }
             // what is too long is of no use any more
-            boolean isTooLong = size > most;
+            boolean isTooLong = size > most || busy != null;
             int at = isTooLong ? 0 : size;
             int n = in.read(buffer, at, buffer.length - at);
             if (n > 0) {
@@ -73,9 +76,24 @@ public final class SmallBody implements ReadListener {
         }
     }
 
+    private void grow() {
+        int length = Math.min(2 * size, most + 1);
+        try {
+            if (size > MOST) {
+                exchange.reserve((long) PARSED * length);
+            }
+            buffer = Arrays.copyOf(buffer, length);
+        } catch (ClusterException.NotReady e) {
+            busy = e;
+        }
+    }
+
     @Override
     public void onAllDataRead() {
         try {
+            if (busy != null) {
+                throw busy;
+            }
             if (size > most) {
                 throw new ClusterException.Invalid("error decoding request body: it is longer than " + most + " bytes");
             }

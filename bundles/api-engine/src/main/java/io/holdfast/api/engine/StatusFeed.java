@@ -4,12 +4,14 @@ import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.GlobalPinInfo;
 import io.holdfast.spi.stream.Feed;
+import io.holdfast.spi.stream.HeapSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /** The status of some CIDs, a bounded number asked for at a time. Those that fail are told of at the end, after the others. */
@@ -30,10 +32,17 @@ public final class StatusFeed implements Feed<GlobalPinInfo> {
         if (at >= cids.size()) {
             return failures.isEmpty() ? CompletableFuture.completedFuture(List.of()) : CompletableFuture.failedFuture(failure());
         }
-        List<Cid> now = cids.subList(at, Math.min(cids.size(), at + Math.min(max, AT_ONCE)));
-        at += now.size();
         List<CompletableFuture<GlobalPinInfo>> asked = new ArrayList<>();
-        now.forEach(c -> asked.add(ask.apply(c).toCompletableFuture()));
+        int from = at;
+        int end = Math.min(cids.size(), from + Math.min(max, AT_ONCE));
+        AtomicLong bytes = new AtomicLong();
+        while (from + asked.size() < end && bytes.get() < HeapSize.BATCH) {
+            CompletableFuture<GlobalPinInfo> status = ask.apply(cids.get(from + asked.size())).toCompletableFuture();
+            status.thenAccept(info -> bytes.addAndGet(HeapSize.of(info)));
+            asked.add(status);
+        }
+        List<Cid> now = cids.subList(from, from + asked.size());
+        at += now.size();
         return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).handle((r, e) -> collect(now, asked))
                 .thenCompose(found -> found.isEmpty() ? next(max) : CompletableFuture.completedFuture(found));
     }

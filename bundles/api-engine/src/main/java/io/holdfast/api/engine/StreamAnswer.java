@@ -1,9 +1,11 @@
 package io.holdfast.api.engine;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.holdfast.model.ClusterException;
 import io.holdfast.model.json.Json;
 import io.holdfast.spi.api.Unfinished;
 import io.holdfast.spi.stream.Feed;
+import io.holdfast.spi.stream.HeapSize;
 import io.holdfast.spi.stream.Page;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.ByteArrayOutputStream;
@@ -30,6 +32,8 @@ public final class StreamAnswer<T> {
     private static final int BATCH = 512;
     /** What a batch should come to: a client that stops reading holds that much. */
     private static final int BATCH_BYTES = 128 * 1024;
+    /** What a long listing holds. It reserves that before its status is sent, so that a busy node can still answer 503. */
+    private static final long LONG_LISTING_BYTES = 768 * 1024;
 
     private final Exchange exchange;
     private final Feed<T> feed;
@@ -95,6 +99,13 @@ public final class StreamAnswer<T> {
                 feed.close();
             }
         });
+        exchange.endWithClient();
+        try {
+            exchange.reserve(0);
+        } catch (ClusterException.NotReady busy) {
+            failed(busy);
+            return;
+        }
         if (begun) {
             exchange.trailers(this::trailers);
             pull(onward());
@@ -108,7 +119,13 @@ public final class StreamAnswer<T> {
     }
 
     private CompletableFuture<List<T>> next() {
-        return feed.next(batch).toCompletableFuture();
+        return feed.next(batch).thenApply(this::reserve).toCompletableFuture();
+    }
+
+    private List<T> reserve(List<T> elements) {
+        long bytes = HeapSize.of(elements);
+        exchange.reserve(bytes, !begun && elements.size() >= FIRST ? Math.max(bytes, LONG_LISTING_BYTES) : bytes);
+        return elements;
     }
 
     /** The next batch, while none is asked for; null = another Api gives the rest. */
@@ -135,6 +152,9 @@ public final class StreamAnswer<T> {
 
     /** The batch to go on with now; null = it is the end, or the client has to be waited for. */
     private CompletableFuture<List<T>> take(List<T> elements, Throwable error) {
+        if (exchange.done.isDone()) {
+            return null;
+        }
         try {
             if (error != null) {
                 failed(error);

@@ -1,5 +1,7 @@
 package io.holdfast.api.engine;
 
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -27,6 +29,12 @@ public final class Timer {
 
     public void after(long millis, Runnable action) {
         thread.schedule(action, millis, TimeUnit.MILLISECONDS);
+    }
+
+    /** Runs the action unless the stage ends first. Then the timer drops the action, with all that it refers to. */
+    public void unlessDone(CompletionStage<?> stage, long millis, Runnable action) {
+        Future<?> waiting = thread.schedule(action, millis, TimeUnit.MILLISECONDS);
+        stage.whenComplete((r, e) -> waiting.cancel(false));
     }
 
     /** Ends the thread; waits for it, a second at most. */

@@ -58,8 +58,9 @@ public final class AddUpload implements ReadListener {
         this.timer = timer;
     }
 
-    /** @throws ClusterException when the cluster refuses the parameters; nothing has been read then */
+    /** @throws ClusterException when the cluster refuses the parameters or the node is busy; nothing has been read then */
     public void start(Cluster cluster) {
+        exchange.reserve(UploadCost.of(query.params()));
         adder = cluster.add(query.params(), query.rootOnly() ? line -> heldLine = line : answer::line);
         adder.paceOutput(() -> answer.pending() > MAX_PENDING ? answer.taken() : NOTHING);
         exchange.done.whenComplete((r, e) -> adder.close());

@@ -2,6 +2,8 @@ package io.holdfast.api.engine.add;
 
 import io.holdfast.api.engine.Exchange;
 import io.holdfast.api.engine.Timer;
+import io.holdfast.model.ClusterException;
+import io.holdfast.model.json.Json;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
 import java.io.IOException;
@@ -28,9 +30,20 @@ public final class Discard implements ReadListener {
         this.timer = timer;
     }
 
+    /** Refuses a request whose body is still coming. */
+    public static void refuse(Exchange x, Timer timer, ClusterException why) {
+        try {
+            Discard rest = new Discard(x.request.getInputStream(), new byte[8192], timer);
+            rest.after(new AddAnswer(x, false, Json::write).fail(why), x);
+            x.request.getInputStream().setReadListener(rest);
+        } catch (IOException e) {
+            x.done.completeExceptionally(e);
+        }
+    }
+
     /** Ends the exchange when the answer is sent and the rest of the input is gone or the bound is reached. */
     public void after(CompletionStage<Void> sent, Exchange exchange) {
-        timer.after(MAX_MILLIS, () -> drained.complete(null));
+        timer.unlessDone(drained, MAX_MILLIS, () -> drained.complete(null));
         exchange.finishWith(sent.thenCombine(drained, (a, b) -> a));
     }
 

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
@@ -115,8 +116,13 @@ public final class Overview implements RpcEndpoint {
         return history.toFields();
     }
 
+    /** Cancelling the result ends the search. */
     CompletionStage<Fields> search(PinSearch search) {
-        return reports.all().thenApplyAsync(members -> search.run(cluster, members, calls::statuses), scans);
+        AtomicBoolean isOver = new AtomicBoolean();
+        CompletionStage<Fields> page =
+                reports.all().thenApplyAsync(members -> search.run(cluster, members, calls::statuses, isOver::get), scans);
+        page.whenComplete((found, e) -> isOver.set(true));
+        return page;
     }
 
     CompletionStage<Fields> pin(Cid cid) {

@@ -53,9 +53,11 @@ public final class OverviewApi implements Api {
         engine = new ApiEngine(parts.part(Api.class, "rest" + ROOT), this, Failure::json, folder, Clock.systemUTC(), settings);
         route("GET", "", (q, path) -> overview.summary());
         route("GET", "/history", (q, path) -> CompletableFuture.completedFuture(overview.history()));
-        route("GET", "/pins", (q, path) -> {
+        router.add("GET", ROOT + "/pins", (x, path) -> {
+            Query q = Query.parse(x.request.getQueryString());
             ListQuery list = ListQuery.parse(q);
-            return overview.search(new PinSearch(list.pins(), q.get("status"), peer(q), list.after(), limit(list)));
+            PinSearch search = new PinSearch(list.pins(), q.get("status"), peer(q), list.after(), limit(list));
+            x.object(x.whileClientWaits(overview.search(search)), Fields::toBytes);
         });
         route("GET", "/pins/{hash}", (q, path) -> overview.pin(Query.cid(path.get(0))));
         route("GET", "/events", (q, path) -> overview.events(q.value("cid", "a CID", Cid::parse), limit(ListQuery.parse(q))));
@@ -67,8 +69,10 @@ public final class OverviewApi implements Api {
     }
 
     private void route(String method, String pattern, BiFunction<Query, List<String>, CompletionStage<Fields>> answer) {
-        router.add(method, ROOT + pattern,
-                (x, path) -> x.object(answer.apply(Query.parse(x.request.getQueryString()), path), Fields::toBytes));
+        router.add(method, ROOT + pattern, (x, path) -> {
+            x.reserve(0);
+            x.object(answer.apply(Query.parse(x.request.getQueryString()), path), Fields::toBytes);
+        });
     }
 
     private static @Nullable PeerId peer(Query q) {

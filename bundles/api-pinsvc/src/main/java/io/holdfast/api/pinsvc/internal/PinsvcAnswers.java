@@ -5,15 +5,19 @@ import io.holdfast.model.Id;
 import io.holdfast.model.IpfsId;
 import io.holdfast.model.Multiaddr;
 import io.holdfast.model.PeerId;
+import io.holdfast.model.json.Json;
 import io.holdfast.spi.cluster.Cluster;
 import io.holdfast.spi.request.PinRequestService;
 import io.holdfast.spi.request.RequestInfo;
+import io.holdfast.spi.request.RequestPage;
+import io.holdfast.spi.stream.HeapSize;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Answers the requests of the Pinning Service API, without HTTP. Never blocks. */
 final class PinsvcAnswers {
@@ -28,11 +32,19 @@ final class PinsvcAnswers {
         this.clock = clock;
     }
 
-    /** {@code GET /pins}. */
-    CompletionStage<Answer> list(Map<String, List<String>> parameters) {
-        return answer(requests -> requests.list(ListParameters.read(parameters)).thenCompose(page -> {
+    /** A page of requests as the parts of its JSON, and the memory that they hold. */
+    record Results(List<Json.Writer> parts, long heldBytes) {}
+
+    /**
+     * {@code GET /pins}.
+     *
+     * @param watch gets the search, and may cancel it
+     */
+    CompletionStage<Results> list(Map<String, List<String>> parameters, UnaryOperator<CompletionStage<RequestPage>> watch) {
+        return answer(requests -> watch.apply(requests.list(ListParameters.read(parameters))).thenCompose(page -> {
             boolean known = page.requests().stream().noneMatch(info -> info.delegates().isEmpty());
-            return fallback(known).thenApply(delegates -> new Answer(OK, PinsvcJson.results(page, delegates)));
+            long bytes = page.requests().stream().map(RequestInfo::request).mapToLong(HeapSize::of).sum();
+            return fallback(known).thenApply(delegates -> new Results(PinsvcJson.results(page, delegates), bytes));
         }));
     }
 
@@ -56,7 +68,7 @@ final class PinsvcAnswers {
         return answer(requests -> requests.remove(id).thenApply(v -> new Answer(ACCEPTED, new byte[0])));
     }
 
-    private CompletionStage<Answer> answer(Function<PinRequestService, CompletionStage<Answer>> work) {
+    private <T> CompletionStage<T> answer(Function<PinRequestService, CompletionStage<T>> work) {
         try {
             return work.apply(cluster.requests().orElseThrow(() -> new ClusterException.Refused("this cluster takes no pin requests")));
         } catch (ClusterException e) {

@@ -3,6 +3,7 @@ package io.holdfast.api.pinsvc.internal;
 import io.holdfast.api.engine.ApiConfig;
 import io.holdfast.api.engine.ApiEngine;
 import io.holdfast.api.engine.ApiSettings;
+import io.holdfast.api.engine.DocumentAnswer;
 import io.holdfast.api.engine.Exchange;
 import io.holdfast.api.engine.OpenApiRoute;
 import io.holdfast.api.engine.Query;
@@ -54,7 +55,7 @@ public final class PinsvcApi implements Api {
         engine = new ApiEngine(parts.part(Api.class, SLOT), this, new PinsvcError(), node.data(), clock, settings);
         answers = new PinsvcAnswers(cluster, clock);
         router = new Router()
-                .add("GET", "/pins", (x, v) -> answer(x, answers.list(parameters(x))))
+                .add("GET", "/pins", (x, v) -> list(x))
                 .add("POST", "/pins", (x, v) -> read(x, answers::add))
                 .add("GET", "/pins/{requestid}", (x, v) -> answer(x, answers.get(v.get(0))))
                 .add("POST", "/pins/{requestid}", (x, v) -> read(x, body -> answers.replace(v.get(0), body)))
@@ -101,6 +102,16 @@ public final class PinsvcApi implements Api {
         Map<String, List<String>> all = new HashMap<>();
         query.all().keySet().forEach(name -> all.put(name, query.every(name)));
         return all;
+    }
+
+    private void list(Exchange x) {
+        answers.list(parameters(x), x::whileClientWaits).whenComplete((results, e) -> {
+            if (e != null) {
+                x.error(e);
+            } else {
+                DocumentAnswer.send(x, results.heldBytes(), results.parts());
+            }
+        });
     }
 
     private void read(Exchange x, Function<byte[], CompletionStage<Answer>> handler) {

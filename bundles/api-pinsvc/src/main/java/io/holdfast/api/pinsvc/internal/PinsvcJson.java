@@ -7,6 +7,7 @@ import io.holdfast.spi.request.PinRequest;
 import io.holdfast.spi.request.RequestInfo;
 import io.holdfast.spi.request.RequestPage;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -24,17 +25,20 @@ final class PinsvcJson {
         return Json.toBytes(to -> write(to, info, fallback));
     }
 
-    static byte[] results(RequestPage page, List<Multiaddr> fallback) {
-        return Json.toBytes(to -> {
+    /** The parts of one document. */
+    static List<Json.Writer> results(RequestPage page, List<Multiaddr> fallback) {
+        List<Json.Writer> parts = new ArrayList<>();
+        parts.add(to -> {
             to.writeStartObject();
             to.writeNumberField("count", page.count());
             to.writeArrayFieldStart("results");
-            for (RequestInfo info : page.requests()) {
-                write(to, info, fallback);
-            }
+        });
+        page.requests().forEach(info -> parts.add(to -> write(to, info, fallback)));
+        parts.add(to -> {
             to.writeEndArray();
             to.writeEndObject();
         });
+        return parts;
     }
 
     /** @param reason for machines, such as {@code NOT_FOUND} */

@@ -34,6 +34,14 @@ class PinsvcAnswersTest {
         return answer.toCompletableFuture().join();
     }
 
+    private CompletionStage<Answer> list(Map<String, List<String>> parameters) {
+        return answers.list(parameters, search -> search).thenApply(results -> new Answer(200, Json.toBytes(to -> {
+            for (Json.Writer part : results.parts()) {
+                part.write(to);
+            }
+        })));
+    }
+
     private static String text(Answer answer) {
         return new String(answer.body(), StandardCharsets.UTF_8);
     }
@@ -75,7 +83,7 @@ class PinsvcAnswersTest {
         assertThat(one.status()).isEqualTo(200);
         assertThat(text(one)).isEqualTo(status);
         cluster.requests.statuses.put(TestPins.cid(1), RequestStatus.PINNED);
-        assertThat(text(get(answers.list(Map.of())))).isEqualTo("{\"count\":1,\"results\":[" + status.replace("queued", "pinned") + "]}");
+        assertThat(text(get(list(Map.of())))).isEqualTo("{\"count\":1,\"results\":[" + status.replace("queued", "pinned") + "]}");
     }
 
     @Test
@@ -102,7 +110,7 @@ class PinsvcAnswersTest {
         Answer removed = get(answers.remove(values(replaced, "requestid").get(0)));
         assertThat(removed.status()).isEqualTo(202);
         assertThat(removed.body()).isEmpty();
-        assertThat(text(get(answers.list(Map.of("status", List.of("queued")))))).isEqualTo("{\"count\":0,\"results\":[]}");
+        assertThat(text(get(list(Map.of("status", List.of("queued")))))).isEqualTo("{\"count\":0,\"results\":[]}");
     }
 
     /** As clients page: with the time of the oldest request that they have seen. */
@@ -115,7 +123,7 @@ class PinsvcAnswersTest {
         List<String> seen = new ArrayList<>();
         String before = "";
         for (int page = 0; page < 3; page++) {
-            Answer answer = get(answers.list(Map.of("status", List.of("queued"), "before", List.of(before))));
+            Answer answer = get(list(Map.of("status", List.of("queued"), "before", List.of(before))));
             assertThat(values(answer, "count")).containsExactly("" + (25 - seen.size()));
             seen.addAll(values(answer, "requestid"));
             List<String> times = values(answer, "created");

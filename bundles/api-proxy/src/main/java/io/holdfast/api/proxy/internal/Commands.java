@@ -1,5 +1,6 @@
 package io.holdfast.api.proxy.internal;
 
+import io.holdfast.api.engine.DocumentAnswer;
 import io.holdfast.api.engine.Exchange;
 import io.holdfast.api.engine.JsonLine;
 import io.holdfast.api.engine.Query;
@@ -13,9 +14,11 @@ import io.holdfast.model.PinMode;
 import io.holdfast.model.PinOptions;
 import io.holdfast.model.PinType;
 import io.holdfast.model.RepoGc;
+import io.holdfast.model.json.Json;
 import io.holdfast.spi.cluster.Cluster;
 import io.holdfast.spi.stream.Feed;
 import io.holdfast.spi.stream.Feeds;
+import io.holdfast.spi.stream.HeapSize;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -23,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 final class Commands {
     /** The answer to {@code pin/ls} is one object, unless it is asked for as a stream. */
     private static final Frame KEYS = new Frame("{\"Keys\":{", ",", "}}");
+    private static final long BYTES_PER_GC_LINE = 160;
 
     private final Cluster cluster;
 
@@ -103,8 +108,12 @@ final class Commands {
 
     void ls(Exchange x, Query q) {
         List<String> paths = q.every("arg");
+        AtomicLong held = new AtomicLong();
         Feed<Pin> pins = paths.isEmpty() ? cluster.allocations(EnumSet.allOf(PinType.class))
-                : Feeds.later(each(paths, path -> pinned(x, path)).thenApply(Feeds::of));
+                : Feeds.later(each(paths, path -> pinned(x, path).thenApply(pin -> {
+                    x.reserve(held.addAndGet(HeapSize.of(pin)));
+                    return pin;
+                })).thenApply(Feeds::of));
         new StreamAnswer<>(x, Feeds.map(pins, wanted(q)), line(q), frame(q)).start();
     }
 
@@ -161,26 +170,27 @@ final class Commands {
     /** Of all peers, one after another; errors in the lines if wanted there, else in the trailer. */
     void repoGc(Exchange x, Query q) {
         boolean hasErrors = q.isTrue("stream-errors");
+        x.reserve(0);
         cluster.repoGc(false).whenComplete((all, e) -> {
             if (e != null) {
                 x.error(e);
                 return;
             }
-            StringBuilder lines = new StringBuilder();
+            List<Json.Writer> lines = new ArrayList<>();
             StringBuilder errors = new StringBuilder();
             all.values().forEach(peer -> {
                 for (RepoGc line : peer.keys() == null ? List.<RepoGc>of() : peer.keys()) {
-                    lines.append(gc(line.key(), line.error(), hasErrors));
+                    lines.add(to -> to.writeRaw(gc(line.key(), line.error(), hasErrors)));
                     errors.append(line.error().isEmpty() ? "" : line.error() + "; ");
                 }
                 if (!peer.error().isEmpty()) {
-                    lines.append(gc(null, peer.error(), hasErrors));
+                    lines.add(to -> to.writeRaw(gc(null, peer.error(), hasErrors)));
                     errors.append(peer.error()).append("; ");
                 }
             });
             x.response.setHeader("Trailer", StreamAnswer.TRAILER);
             x.trailers(() -> Map.of(StreamAnswer.TRAILER, hasErrors ? "" : Texts.headerValue(errors.toString())));
-            x.json(200, lines.toString());
+            DocumentAnswer.send(x, BYTES_PER_GC_LINE * lines.size(), lines);
         });
     }
 

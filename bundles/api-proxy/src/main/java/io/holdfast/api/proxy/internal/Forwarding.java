@@ -2,7 +2,7 @@ package io.holdfast.api.proxy.internal;
 
 import io.holdfast.api.engine.Exchange;
 import io.holdfast.api.engine.Failure;
-import io.holdfast.spi.api.Api;
+import io.holdfast.model.ClusterException;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpServletRequest;
@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Forwarding implements ReadListener {
     private static final int PIECE = 32 * 1024;
+    /** A piece in each direction, and the connection to the daemon with its buffers. */
+    static final long RESERVED = 96 * 1024;
     /** Of one connection only. Source: RFC 9110 §7.6.1. */
     private static final Set<String> HOP_BY_HOP = Set.of("connection", "keep-alive", "proxy-connection", "proxy-authenticate",
             "proxy-authorization", "te", "trailer", "transfer-encoding", "upgrade", "host", "expect", "content-length");
@@ -65,7 +67,9 @@ final class Forwarding implements ReadListener {
         this.request = node.request(exchange.request.getMethod(), target);
     }
 
+    /** @throws ClusterException.NotReady if the node is busy */
     void start() {
+        exchange.reserve(RESERVED, PIECE);
         HttpServletRequest from = exchange.request;
         request.headers(to -> Collections.list(from.getHeaderNames()).stream().filter(Forwarding::isPassedOn)
                 .forEach(name -> Collections.list(from.getHeaders(name)).forEach(value -> to.add(name, value))));
@@ -74,9 +78,7 @@ final class Forwarding implements ReadListener {
                 request.abort(e);
             }
         });
-        if (from.getAttribute(Api.CLIENT_LEFT) instanceof CompletionStage<?> left) {
-            left.thenRun(() -> exchange.done.completeExceptionally(new IOException("the client has left")));
-        }
+        exchange.endWithClient();
         if (from.getContentLengthLong() > 0 || from.getHeader("Transfer-Encoding") != null) {
             request.body(body);
             try {
@@ -150,9 +152,14 @@ final class Forwarding implements ReadListener {
     }
 
     private void end(Result result) {
+        if (exchange.done.isDone()) {
+            return;
+        }
         Throwable failure = result.getFailure();
         if (failure == null) {
             receiver.end(result.getResponse().getTrailers());
+        } else if (failure instanceof ClusterException.NotReady && receiver.isUntouched()) {
+            exchange.error(failure);
         } else if (receiver.isUntouched()) {
             exchange.response.reset();
             exchange.error(new Failure(HttpServletResponse.SC_BAD_GATEWAY, String.valueOf(node.away(failure).getMessage()), 0));

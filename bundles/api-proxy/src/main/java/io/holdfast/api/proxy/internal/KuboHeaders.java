@@ -33,7 +33,7 @@ final class KuboHeaders {
 
     /** Completes when the answer has them. Does not fail. */
     CompletionStage<Void> copyTo(Exchange x) {
-        return cors(x).thenCompose(v -> copied()).thenAccept(headers -> set(x, headers, settings.get().copied()));
+        return cors(x).thenCompose(v -> copied(x)).thenAccept(headers -> set(x, headers, settings.get().copied()));
     }
 
     /** Whether the request comes from another web site, which the daemon does not allow. To be asked after {@link #copyTo}. */
@@ -48,7 +48,7 @@ final class KuboHeaders {
             return CompletableFuture.completedFuture(null);
         }
         HttpFields asked = HttpFields.build().add("Origin", origin).add("Access-Control-Request-Method", request.getMethod());
-        return node.ask("OPTIONS", request.getRequestURI(), asked).handle((answer, e) -> {
+        return x.whileClientWaits(node.ask("OPTIONS", request.getRequestURI(), asked)).handle((answer, e) -> {
             if (e == null) {
                 set(x, answer.headers(), CORS);
             } else {
@@ -58,14 +58,14 @@ final class KuboHeaders {
         });
     }
 
-    private CompletionStage<HttpFields> copied() {
+    private CompletionStage<HttpFields> copied(Exchange x) {
         ProxySettings now = settings.get();
         Known before = known;
         if (before != null && before.by == now
                 && (now.copiedAnew().isZero() || System.nanoTime() - before.at < now.copiedAnew().toNanos())) {
             return CompletableFuture.completedFuture(before.headers);
         }
-        return node.ask("POST", now.copiedFrom(), HttpFields.EMPTY).handle((answer, e) -> {
+        return x.whileClientWaits(node.ask("POST", now.copiedFrom(), HttpFields.EMPTY)).handle((answer, e) -> {
             if (e != null) {
                 LOG.debug("the daemon does not give its headers: {}", e.getMessage());
                 return before == null ? HttpFields.EMPTY : before.headers;

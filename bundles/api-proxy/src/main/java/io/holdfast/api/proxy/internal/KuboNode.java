@@ -11,6 +11,7 @@ import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.client.Result;
+import org.eclipse.jetty.client.transport.HttpClientTransportOverHTTP;
 import org.eclipse.jetty.http.HttpCookieStore;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.io.Transport;
@@ -25,10 +26,14 @@ final class KuboNode implements AutoCloseable {
     private static final Duration SMALL = Duration.ofSeconds(30);
 
     private final Supplier<NodeAddress> address;
-    private final HttpClient client = new HttpClient();
+    private final HttpClient client;
 
     KuboNode(Supplier<NodeAddress> address) {
         this.address = address;
+        HttpClientTransportOverHTTP transport = new HttpClientTransportOverHTTP();
+        // the cache would take 100 kB for each connection
+        transport.setHeaderCacheSize(0);
+        client = new HttpClient(transport);
         QueuedThreadPool threads = new QueuedThreadPool(8, 1);
         threads.setName("api-proxy");
         threads.setDaemon(true);
@@ -81,10 +86,16 @@ final class KuboNode implements AutoCloseable {
     /** A whole, short answer. */
     record Small(int status, HttpFields headers, byte[] body) {}
 
-    /** Asks the daemon something of our own. */
+    /** Asks the daemon something of our own. Cancelling the result ends the request. */
     CompletableFuture<Small> ask(String method, String target, HttpFields headers) {
         CompletableFuture<Small> answer = new CompletableFuture<>();
-        request(method, target).headers(h -> headers.forEach(h::add)).timeout(SMALL.toMillis(), TimeUnit.MILLISECONDS)
+        Request request = request(method, target);
+        answer.whenComplete((small, e) -> {
+            if (answer.isCancelled()) {
+                request.abort(e);
+            }
+        });
+        request.headers(h -> headers.forEach(h::add)).timeout(SMALL.toMillis(), TimeUnit.MILLISECONDS)
                 .send(new BufferingResponseListener(MAX_SMALL) {
                     @Override
                     public void onComplete(Result result) {

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class PinnedPut implements Forwarding.Receiver {
     /** Of the daemon's answer: about ten thousand blocks. */
     private static final int MOST = 1 << 20;
+    /** Each line of the answer becomes a pin under way. */
+    private static final long PER_BYTE = 12;
 
     private final Exchange exchange;
     private final Cluster cluster;
@@ -46,6 +48,7 @@ final class PinnedPut implements Forwarding.Receiver {
         if (answer.size() + bytes.length > MOST) {
             throw new IOException("the daemon's answer is longer than " + MOST + " bytes: expected fewer blocks in a request");
         }
+        exchange.reserve(Forwarding.RESERVED + PER_BYTE * (answer.size() + bytes.length));
         answer.writeBytes(bytes);
         return CompletableFuture.completedFuture(null);
     }

@@ -7,6 +7,7 @@ import io.holdfast.api.engine.Query;
 import io.holdfast.api.engine.add.AddQuery;
 import io.holdfast.api.engine.add.AddUpload;
 import io.holdfast.api.engine.add.ContentType;
+import io.holdfast.api.engine.add.Discard;
 import io.holdfast.model.AddedOutput;
 import io.holdfast.model.ClusterException;
 import io.holdfast.spi.api.Api;
@@ -108,9 +109,17 @@ public final class ProxyApi implements Api {
                 // the pin of a node is the cluster's alone
                 String passedOn = isPinned && request.getRequestURI().endsWith("dag/put")
                         ? query.replaceFirst("(?<=[?&])pin=true", "pin=false") : query;
-                new Forwarding(x, node, request.getRequestURI() + passedOn, isPinned ? new PinnedPut(x, cluster) : new Copy(x)).start();
+                forward(x, request.getRequestURI() + passedOn, isPinned ? new PinnedPut(x, cluster) : new Copy(x));
             }
         });
+    }
+
+    private void forward(Exchange x, String target, Forwarding.Receiver receiver) {
+        try {
+            new Forwarding(x, node, target, receiver).start();
+        } catch (ClusterException.NotReady busy) {
+            Discard.refuse(x, engine.timer(), busy);
+        }
     }
 
     private record Command(BiConsumer<Exchange, Query> work, Query query) {}
@@ -163,8 +172,12 @@ public final class ProxyApi implements Api {
                 + (q.get("pin-name").isEmpty() ? ""
                         : "name=" + URLEncoder.encode(q.get("pin-name"), StandardCharsets.UTF_8) + "&");
         AddQuery wanted = AddQuery.parse(Query.parse(own + (query == null ? "" : query)), Clock.systemUTC(), true);
-        new AddUpload(x, wanted, ContentType.boundary(x.request.getContentType()), engine.timer(),
-                (to, line) -> added(to, line, wanted.params().wrap())).start(cluster);
+        try {
+            new AddUpload(x, wanted, ContentType.boundary(x.request.getContentType()), engine.timer(),
+                    (to, line) -> added(to, line, wanted.params().wrap())).start(cluster);
+        } catch (ClusterException.NotReady busy) {
+            Discard.refuse(x, engine.timer(), busy);
+        }
     }
 
     private static void added(JsonGenerator to, AddedOutput line, boolean isWrapped) throws IOException {

@@ -54,8 +54,7 @@ final class BulkAnswer {
         StringBuilder text = new StringBuilder(quiet ? 256 : lines.size() * 112);
         int next = 0;
         for (BulkLine line : lines) {
-            Failure failure = line.error() != null ? new Failure(HttpServletResponse.SC_BAD_REQUEST, line.error(), 0)
-                    : failure(outcomes.get(next++).orElse(null));
+            Failure failure = line.error() != null ? line.error() : failure(outcomes.get(next++).orElse(null));
             if (failure == null) {
                 done++;
             } else {

@@ -1,8 +1,10 @@
 package io.holdfast.api.rest.internal;
 
+import io.holdfast.api.engine.Failure;
 import io.holdfast.model.Cid;
 import io.holdfast.model.Pin;
 import io.holdfast.model.json.PinsetText;
+import jakarta.servlet.http.HttpServletResponse;
 
 /**
  * A line of a pinset that a client sent, or what is wrong with it.
@@ -12,7 +14,7 @@ import io.holdfast.model.json.PinsetText;
  * @param pin    null where only the CID is wanted, or could be read
  * @param error  null = it could be read
  */
-record BulkLine(long number, Cid cid, Pin pin, String error) {
+record BulkLine(long number, Cid cid, Pin pin, Failure error) {
     /** Metadata and origins of a pin may be long, but not that long. */
     static final int MOST_BYTES = 1 << 20;
 
@@ -40,6 +42,6 @@ record BulkLine(long number, Cid cid, Pin pin, String error) {
     }
 
     private static BulkLine broken(long number, String error) {
-        return new BulkLine(number, null, null, error);
+        return new BulkLine(number, null, null, new Failure(HttpServletResponse.SC_BAD_REQUEST, error, 0));
     }
 }

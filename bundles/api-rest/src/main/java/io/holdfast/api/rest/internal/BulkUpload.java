@@ -1,6 +1,7 @@
 package io.holdfast.api.rest.internal;
 
 import io.holdfast.api.engine.Exchange;
+import io.holdfast.api.engine.Failure;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.Pin;
@@ -24,6 +25,11 @@ import java.util.function.Function;
  * durable. Only so many are under way, and the body is read on only while the client takes its answers. No thread waits.
  */
 final class BulkUpload implements ReadListener {
+    /** The memory of a request with short lines: its buffers, and the batches under way. */
+    static final long RESERVED = 3 << 20;
+    /** A longer line reserves more before it is parsed: metadata with many short keys takes many times its size. */
+    private static final int SHORT_LINE = 512;
+    private static final int PARSED = 16;
     private static final int BUFFER = 64 * 1024;
     /** Lines that are handed over together, and their bytes, roughly. */
     private static final int BATCH = 1024;
@@ -43,6 +49,9 @@ final class BulkUpload implements ReadListener {
     private final AtomicInteger work = new AtomicInteger();
     private List<BulkLine> batch = new ArrayList<>();
     private int batchBytes;
+    /** The bytes of long lines: in the open batch, and in those under way. */
+    private int longInBatch;
+    private int longUnderWay;
     /** There may be lines in what was read last. */
     private boolean unread;
     private boolean lastTaken;
@@ -75,7 +84,7 @@ final class BulkUpload implements ReadListener {
         BulkLine read(long number, byte[] bytes, int from, int length);
     }
 
-    private record Batch(List<BulkLine> lines, CompletableFuture<List<Optional<ClusterException>>> outcomes) {
+    private record Batch(List<BulkLine> lines, CompletableFuture<List<Optional<ClusterException>>> outcomes, int longBytes) {
     }
 
     private BulkUpload(Exchange exchange, boolean quiet, Position from, Reader reader,
@@ -163,7 +172,8 @@ final class BulkUpload implements ReadListener {
         tell();
         // a body that has ended is brought to its end here
         boolean stay = !leaving || inputEnded;
-        while (stay && underWay.size() < MOST_BATCHES && clientKeepsUp() && (unread || !inputEnded && !waiting && read())) {
+        while (stay && underWay.size() < MOST_BATCHES && longUnderWay < BATCH_BYTES
+                && clientKeepsUp() && (unread || !inputEnded && !waiting && read())) {
             cut();
             tell();
         }
@@ -217,10 +227,19 @@ final class BulkUpload implements ReadListener {
             batch.add(BulkLine.tooLong(number));
             return;
         }
+        if (length > SHORT_LINE) {
+            try {
+                exchange.reserve(RESERVED + (long) PARSED * (longUnderWay + longInBatch + length));
+            } catch (ClusterException.NotReady busy) {
+                batch.add(new BulkLine(number, null, null, Failure.of(busy)));
+                return;
+            }
+        }
         BulkLine line = reader.read(number, bytes, from, length);
         if (line != null) {
             batch.add(line);
             batchBytes += length;
+            longInBatch += length > SHORT_LINE ? length : 0;
         }
     }
 
@@ -230,7 +249,9 @@ final class BulkUpload implements ReadListener {
         batchBytes = 0;
         List<BulkLine> good = all.stream().filter(l -> l.error() == null).toList();
         CompletableFuture<List<Optional<ClusterException>>> outcomes = changes.apply(good).toCompletableFuture();
-        underWay.add(new Batch(all, outcomes));
+        underWay.add(new Batch(all, outcomes, longInBatch));
+        longUnderWay += longInBatch;
+        longInBatch = 0;
         outcomes.whenComplete((v, e) -> drive());
     }
 
@@ -238,6 +259,7 @@ final class BulkUpload implements ReadListener {
     private void tell() throws IOException {
         while (!underWay.isEmpty() && underWay.peek().outcomes.isDone()) {
             Batch first = underWay.remove();
+            longUnderWay -= first.longBytes;
             answer.lines(first.lines, first.outcomes.join());
         }
     }

@@ -13,7 +13,6 @@ import io.holdfast.api.engine.StatusFeed;
 import io.holdfast.api.engine.StreamAnswer;
 import io.holdfast.api.engine.Timer;
 import io.holdfast.api.engine.TokenRoute;
-import io.holdfast.api.engine.add.AddAnswer;
 import io.holdfast.api.engine.add.AddQuery;
 import io.holdfast.api.engine.add.AddUpload;
 import io.holdfast.api.engine.add.ContentType;
@@ -34,7 +33,6 @@ import io.holdfast.spi.cluster.Cluster;
 import io.holdfast.spi.node.Node;
 import io.holdfast.spi.stream.Feed;
 import io.holdfast.spi.stream.Feeds;
-import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +88,7 @@ final class Routes {
                 .add("POST", "/pins/{keyType}/{path}", (x, v) -> pinPath(x, path(v), PinQuery.parse(query(x), clock)))
                 .add("DELETE", "/pins/{hash}", (x, v) -> x.object(cluster.unpin(cid(v.get(0))), Wire::pin))
                 .add("DELETE", "/pins/{keyType}/{path}", (x, v) -> x.object(resolve(x, path(v)).thenCompose(cluster::unpin), Wire::pin))
-                .add("POST", "/ipfs/gc", (x, v) -> x.object(cluster.repoGc(query(x).isTrue("local")), Wire::repoGc))
+                .add("POST", "/ipfs/gc", (x, v) -> GcAnswer.collect(x, cluster, query(x).isTrue("local")))
                 .add("GET", "/health/graph", (x, v) -> x.object(cluster.connectGraph(), Wire::graph))
                 .add("GET", "/health/alerts", placement.alerts())
                 .add("GET", "/health/bandwidth", (x, v) -> x.json(200, Wire.bandwidth(cluster.bandwidth())))
@@ -100,7 +98,7 @@ final class Routes {
                 .add("GET", Readiness.PATH, (x, v) -> Readiness.answer(x, cluster.obstacles()))
                 .add("GET", "/unpins", (x, v) -> x.object(cluster.heldUnpins(), Wire::heldUnpins))
                 .add("POST", "/unpins/confirm", (x, v) -> x.object(cluster.releaseUnpins(), Wire::heldUnpins))
-                .add("GET", "/events", (x, v) -> events.answer(x, query(x)))
+                .add("GET", "/events", (x, v) -> events(x))
                 .add("GET", "/health", (x, v) -> x.empty())
                 .add("GET", OpenApiRoute.PATH, new OpenApiRoute(RestApi.class));
     }
@@ -233,7 +231,7 @@ final class Routes {
             String boundary = ContentType.boundary(x.request.getContentType());
             new AddUpload(x, q, boundary, timer, Json::write).start(cluster);
         } catch (ClusterException refused) {
-            refuse(x, refused);
+            Discard.refuse(x, timer, refused);
         }
     }
 
@@ -241,21 +239,17 @@ final class Routes {
         boolean quiet;
         try {
             quiet = bulks.enter(x, query(x));
+            x.reserve(BulkUpload.RESERVED);
         } catch (ClusterException refused) {
-            refuse(x, refused);
+            Discard.refuse(x, timer, refused);
             return;
         }
         begin.accept(quiet);
     }
 
-    /** Tells the client why while its body is still coming. */
-    private void refuse(Exchange x, ClusterException why) {
-        try {
-            Discard rest = new Discard(x.request.getInputStream(), new byte[8192], timer);
-            rest.after(new AddAnswer(x, false, Json::write).fail(why), x);
-            x.request.getInputStream().setReadListener(rest);
-        } catch (IOException e) {
-            x.done.completeExceptionally(e);
-        }
+    private void events(Exchange x) {
+        x.reserve(0);
+        x.endWithClient();
+        events.answer(x, query(x));
     }
 }

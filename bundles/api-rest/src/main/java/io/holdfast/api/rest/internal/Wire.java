@@ -6,7 +6,6 @@ import io.holdfast.model.ConnectGraph;
 import io.holdfast.model.GlobalPinInfo;
 import io.holdfast.model.Id;
 import io.holdfast.model.PeerId;
-import io.holdfast.model.PeerRepoGc;
 import io.holdfast.model.Pin;
 import io.holdfast.model.StatusCounts;
 import io.holdfast.model.StatusFilter;
@@ -39,10 +38,6 @@ final class Wire {
 
     static byte[] graph(ConnectGraph graph) {
         return JsonLine.bytes(Json::write, graph);
-    }
-
-    static byte[] repoGc(Map<PeerId, PeerRepoGc> collected) {
-        return JsonLine.bytes(Json::writeRepoGc, collected);
     }
 
     static byte[] heldUnpins(HeldUnpins held) {

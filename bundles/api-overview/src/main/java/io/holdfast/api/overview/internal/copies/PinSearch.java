@@ -15,6 +15,7 @@ import io.holdfast.spi.cluster.Cluster;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 public record PinSearch(PinFilter pins, String status, @Nullable PeerId peer, @Nullable Cid after, int limit) {
     /** A page ends after so many pins were examined, even if it is not full. */
     static final int MAX_EXAMINED = 200_000;
+    /** It also ends when its names have so many characters. */
+    private static final int MAX_NAME_CHARS = 1 << 20;
 
     private static final List<String> STATUSES =
             Stream.concat(Stream.of("safe", "short"), Stream.of(Reason.values()).map(Reason::text)).toList();
@@ -39,15 +42,15 @@ public record PinSearch(PinFilter pins, String status, @Nullable PeerId peer, @N
     }
 
     /** Finds the page; blocks. */
-    public Fields run(Cluster cluster, List<PeerReport> members, CopyJudge.StatusLists lists) {
+    public Fields run(Cluster cluster, List<PeerReport> members, CopyJudge.StatusLists lists, BooleanSupplier isCancelled) {
         boolean needsAll = status.isEmpty() || status.equals("safe") || status.equals(Reason.BEHIND.text());
         try (CopyJudge judge =
                 new CopyJudge(members, lists, new StatusQuery(needsAll ? StatusFilter.ALL : CopyJudge.TROUBLE, pins, after))) {
             if (Stream.of(Reason.values()).anyMatch(reason -> reason.isListed() && reason.text().equals(status))) {
-                return page(judge, last -> nextListed(cluster, judge, last));
+                return page(judge, isCancelled, last -> nextListed(cluster, judge, last));
             }
             try (FeedCursor<Pin> pinset = new FeedCursor<>(cluster.allocations(EnumSet.allOf(PinType.class), pins, after))) {
-                return page(judge, last -> {
+                return page(judge, isCancelled, last -> {
                     if (last != null) {
                         pinset.skip();
                     }
@@ -73,18 +76,21 @@ public record PinSearch(PinFilter pins, String status, @Nullable PeerId peer, @N
         return null;
     }
 
-    private Fields page(CopyJudge judge, Candidates candidates) {
+    private Fields page(CopyJudge judge, BooleanSupplier isCancelled, Candidates candidates) {
         List<Fields> found = new ArrayList<>();
         Cid last = null;
         int examined = 0;
+        long nameChars = 0;
         for (Pin pin = candidates.after(null); pin != null; pin = candidates.after(last)) {
             PinCopies copies = peer == null || judge.owners(pin).contains(peer) ? judge.judge(pin) : null;
             Fields match = copies != null && matches(copies) ? copies.toFields() : null;
-            if (++examined > MAX_EXAMINED || (match != null && found.size() == limit)) {
+            boolean isFull = found.size() == limit || nameChars > MAX_NAME_CHARS;
+            if (++examined > MAX_EXAMINED || isCancelled.getAsBoolean() || (match != null && isFull)) {
                 return new Fields().put("pins", found).put("next", last);
             }
             if (match != null) {
                 found.add(match);
+                nameChars += pin.options().name().length();
             }
             last = pin.cid();
         }

@@ -82,7 +82,7 @@ class CopiesTest {
         List<String> found = new ArrayList<>();
         Cid after = null;
         do {
-            Fields page = new PinSearch(PinFilter.ALL, status, peer, after, 300).run(cluster, members(), this::list);
+            Fields page = new PinSearch(PinFilter.ALL, status, peer, after, 300).run(cluster, members(), this::list, () -> false);
             page.objects("pins").forEach(pin -> found.add(pin.text("cid")));
             after = page.has("next") ? Cid.parse(page.text("next")) : null;
         } while (after != null);
