@@ -1,7 +1,6 @@
 package io.holdfast.cluster.internal.listing;
 
 import io.holdfast.cluster.internal.members.Peers;
-import io.holdfast.model.Cid;
 import io.holdfast.model.GlobalPinInfo;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.PinInfo;
@@ -15,14 +14,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * What all members list, in the order of the CIDs. A peer that promises the order is read as it goes; of one that does not, everything is
- * collected first. Source: IPFS Cluster 1.1.6, cluster.go, {@code globalPinInfoStream}.
+ * What all members list, in the order of the CIDs. A peer that promises the order is read as it goes; the list of another is
+ * sorted first. Source: IPFS Cluster 1.1.6, cluster.go, {@code globalPinInfoStream}.
  */
 public final class MemberListing {
     /** A peer may look at all its pins before it has something to tell; a connection that broke shows sooner. */
@@ -31,6 +29,7 @@ public final class MemberListing {
     private final PeerId self;
     private final Peers peers;
     private final Clock clock;
+    private final AtomicLong sortMemory = new AtomicLong(Runtime.getRuntime().maxMemory() / 16);
 
     public MemberListing(PeerId self, Peers peers, Clock clock) {
         this.self = self;
@@ -84,28 +83,7 @@ public final class MemberListing {
         }));
     }
 
-    /** The same list, once it has all come, without what has no CID. */
-    private static Feed<PinInfo> sorted(Feed<PinInfo> feed) {
-        Feed<PinInfo> all = Feeds.later(collected(feed));
-        return new Feed<>() {
-            @Override
-            public CompletionStage<List<PinInfo>> next(int max) {
-                return all.next(max);
-            }
-
-            @Override
-            public void close() {
-                feed.close();
-                all.close();
-            }
-        };
-    }
-
-    private static CompletionStage<Feed<PinInfo>> collected(Feed<PinInfo> feed) {
-        return Feeds.toList(feed).thenApply(all -> {
-            TreeMap<Cid, PinInfo> ordered = new TreeMap<>();
-            all.stream().filter(i -> i.cid() != null).forEach(i -> ordered.put(i.cid(), i));
-            return Feeds.of(ordered.values().iterator(), () -> {});
-        });
+    private Feed<PinInfo> sorted(Feed<PinInfo> feed) {
+        return new SortedStatuses(feed, sortMemory);
     }
 }

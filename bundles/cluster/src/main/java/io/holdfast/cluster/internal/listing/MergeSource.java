@@ -18,6 +18,9 @@ import java.util.function.Supplier;
 /** One peer's list in the order of the CIDs, a batch of it at a time. An order that is not kept ends it as a failure does. */
 final class MergeSource {
     private static final int BATCH = 256;
+    /** Many peers share this number of entries. */
+    private static final int ALL_BATCHES = 768;
+    private static final int MIN_BATCH = 16;
 
     final PeerId peer;
     private final Iterator<Supplier<Feed<PinInfo>>> ways;
@@ -36,11 +39,12 @@ final class MergeSource {
     }
 
     /** Completes when there is something to take, or nothing more. Never fails. */
-    CompletionStage<Void> fill() {
+    CompletionStage<Void> fill(int peers) {
         if (ended || !come.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        return feed.next(BATCH).handle(this::got).thenCompose(again -> again ? fill() : CompletableFuture.completedFuture(null));
+        return feed.next(Math.max(MIN_BATCH, Math.min(BATCH, ALL_BATCHES / peers))).handle(this::got)
+                .thenCompose(again -> again ? fill(peers) : CompletableFuture.completedFuture(null));
     }
 
     private boolean got(List<PinInfo> batch, Throwable e) {

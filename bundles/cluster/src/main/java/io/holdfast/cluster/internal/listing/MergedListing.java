@@ -42,8 +42,8 @@ final class MergedListing implements Feed<GlobalPinInfo> {
         if (closed) {
             return CompletableFuture.failedFuture(new IllegalStateException("the listing is closed"));
         }
-        return CompletableFuture.allOf(sources.stream().map(s -> s.fill().toCompletableFuture()).toArray(CompletableFuture[]::new))
-                .thenApply(v -> merge(max));
+        return CompletableFuture.allOf(sources.stream().map(s -> s.fill(sources.size()).toCompletableFuture())
+                .toArray(CompletableFuture[]::new)).thenApply(v -> merge(max));
     }
 
     private List<GlobalPinInfo> merge(int max) {

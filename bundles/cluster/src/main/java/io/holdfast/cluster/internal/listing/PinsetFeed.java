@@ -8,6 +8,7 @@ import io.holdfast.spi.part.Lease;
 import io.holdfast.spi.part.Part;
 import io.holdfast.spi.state.State;
 import io.holdfast.spi.stream.Feed;
+import io.holdfast.spi.stream.HeapSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -75,10 +76,12 @@ public final class PinsetFeed implements Feed<Pin> {
                 pins = lease.service().candidates(filter, last);
             }
             List<Pin> out = new ArrayList<>(Math.min(max, 512));
-            for (long look = 0; look < looks && out.size() < max && !ended && !closed && revoked != lease; look++) {
+            long bytes = 0;
+            for (long look = 0; look < looks && out.size() < max && bytes < HeapSize.BATCH
+                    && !ended && !closed && revoked != lease; look++) {
                 ended = !pins.next();
                 if (!ended) {
-                    add(out);
+                    bytes += add(out);
                 }
             }
             if (closed) {
@@ -93,12 +96,15 @@ public final class PinsetFeed implements Feed<Pin> {
         }
     }
 
-    private void add(List<Pin> out) {
+    /** Gives the bytes that it added. */
+    private long add(List<Pin> out) {
         Pin pin = pins.pin();
         last = pin.cid();
         if (types.contains(pin.type()) && filter.matches(pin)) {
             out.add(pin);
+            return HeapSize.of(pin);
         }
+        return 0;
     }
 
     private void revoke(Lease<State> held) {

@@ -39,16 +39,19 @@ public final class MemberGc {
 
     /** The daemon beside this peer; fails when it does. */
     public CompletionStage<PeerRepoGc> own() {
-        return ipfs.call(c -> Feeds.toList(c.repoGc())).thenApply(keys -> new PeerRepoGc(node.id(), node.peername(), keys, ""));
+        ListedKeys listed = new ListedKeys();
+        return ipfs.call(c -> Feeds.toList(Feeds.map(c.repoGc(), line -> listed.admits(line) ? line : null)))
+                .thenApply(keys -> new PeerRepoGc(node.id(), node.peername(), keys, ""));
     }
 
     /** Those of all members; one that fails has the error inside, one that may not be asked is left out. */
     public CompletionStage<Map<PeerId, PeerRepoGc>> all() {
         return peers.members().thenCompose(members -> {
             Map<PeerId, PeerRepoGc> all = new LinkedHashMap<>();
+            ListedKeys listed = new ListedKeys();
             CompletionStage<Void> last = CompletableFuture.completedFuture(null);
             for (PeerId member : members) {
-                last = last.thenCompose(v -> collect(member, all));
+                last = last.thenCompose(v -> collect(member, all, listed));
             }
             return last.thenApply(v -> all);
         });
@@ -69,12 +72,12 @@ public final class MemberGc {
         return one.exceptionally(e -> NOTHING).toCompletableFuture();
     }
 
-    private CompletionStage<Void> collect(PeerId member, Map<PeerId, PeerRepoGc> all) {
+    private CompletionStage<Void> collect(PeerId member, Map<PeerId, PeerRepoGc> all, ListedKeys listed) {
         CompletionStage<PeerRepoGc> one =
                 member.equals(node.id()) ? own() : peers.call(member, RpcMethods.CLUSTER_REPO_GC_LOCAL, null, LIMIT);
         return one.handle((gc, e) -> {
             if (e == null) {
-                all.put(member, gc);
+                all.put(member, listed.shorten(gc));
                 return null;
             }
             RpcException failure = Peers.failure(e);

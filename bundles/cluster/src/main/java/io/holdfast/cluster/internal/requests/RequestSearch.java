@@ -14,12 +14,15 @@ import io.holdfast.spi.request.RequestQuery;
 import io.holdfast.spi.request.RequestStatus;
 import io.holdfast.spi.state.State;
 import io.holdfast.spi.stream.Feed;
+import io.holdfast.spi.stream.HeapSize;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -31,6 +34,8 @@ import java.util.function.Predicate;
  */
 final class RequestSearch {
     private static final int BATCH = 1024;
+    /** A page of large requests ends early, at this much heap. */
+    private static final long PAGE_BYTES = 6 << 20;
     private static final int ALL_STATUSES = RequestStatus.values().length;
 
     private final Part<State> state;
@@ -38,6 +43,8 @@ final class RequestSearch {
     private final Function<List<PinRequest>, List<RequestInfo>> infos;
     private final RequestQuery query;
     private final int mostUnfinished;
+    private long pageBytes;
+    private volatile boolean isCancelled;
 
     /**
      * One for this query.
@@ -52,6 +59,17 @@ final class RequestSearch {
         this.infos = infos;
         this.query = query;
         this.mostUnfinished = mostUnfinished;
+    }
+
+    /** Makes {@link #find} fail soon. Any thread. */
+    void cancel() {
+        isCancelled = true;
+    }
+
+    private void checkCancelled() {
+        if (isCancelled) {
+            throw new CancellationException();
+        }
     }
 
     RequestPage find() {
@@ -85,26 +103,31 @@ final class RequestSearch {
                 some(walk, wanted, query.limit() - page.size())) {
             List<RequestInfo> found = stillWanted(some);
             page.addAll(found);
+            pageBytes += found.stream().map(RequestInfo::request).mapToLong(HeapSize::of).sum();
             count += found.size();
         }
         if (query.isPlain()) {
             return new RequestPage(Math.max(count, count(unfinished)), page);
         }
         for (PinRequest request = walk.next(); request != null; request = walk.next()) {
+            checkCancelled();
             count += wanted.test(request) ? 1 : 0;
         }
         return new RequestPage(count, page);
     }
 
-    private static List<PinRequest> some(RequestWalk walk, Predicate<PinRequest> wanted, int most) {
+    private List<PinRequest> some(RequestWalk walk, Predicate<PinRequest> wanted, int most) {
         List<PinRequest> some = new ArrayList<>();
-        while (some.size() < most) {
+        long bytes = pageBytes;
+        while (some.size() < most && bytes < PAGE_BYTES) {
+            checkCancelled();
             PinRequest next = walk.next();
             if (next == null) {
                 break;
             }
             if (wanted.test(next)) {
                 some.add(next);
+                bytes += HeapSize.of(next);
             }
         }
         return some;
@@ -163,6 +186,7 @@ final class RequestSearch {
     private boolean each(StatusFilter filter, Predicate<GlobalPinInfo> goesOn) {
         try (Feed<GlobalPinInfo> feed = cluster.statusAll(filter, false)) {
             while (true) {
+                checkCancelled();
                 CompletableFuture<List<GlobalPinInfo>> next = feed.next(BATCH).toCompletableFuture();
                 List<GlobalPinInfo> batch = next.join();
                 if (batch.isEmpty()) {
@@ -180,6 +204,8 @@ final class RequestSearch {
         private final int most;
         private final PriorityQueue<PinRequest> oldestFirst = new PriorityQueue<>(Comparator.comparing(PinRequest::created));
         private long count;
+        /** Older requests than this one would leave a gap in the page. */
+        private Instant dropped = Instant.MIN;
 
         Newest(int most) {
             this.most = most;
@@ -190,11 +216,21 @@ final class RequestSearch {
             for (PinRequest request = walk.next(); request != null; request = walk.next()) {
                 if (wanted.matches(request)) {
                     count++;
-                    oldestFirst.add(request);
-                    if (oldestFirst.size() > most) {
-                        oldestFirst.remove();
-                    }
+                    add(request);
                 }
+            }
+        }
+
+        private void add(PinRequest request) {
+            if (request.created().isBefore(dropped)) {
+                return;
+            }
+            oldestFirst.add(request);
+            pageBytes += HeapSize.of(request);
+            while (oldestFirst.size() > most || (pageBytes > PAGE_BYTES && oldestFirst.size() > 1)) {
+                PinRequest oldest = oldestFirst.remove();
+                pageBytes -= HeapSize.of(oldest);
+                dropped = oldest.created();
             }
         }
 

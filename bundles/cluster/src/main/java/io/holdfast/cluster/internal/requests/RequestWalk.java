@@ -7,6 +7,7 @@ import io.holdfast.spi.request.PinRequest;
 import io.holdfast.spi.request.PinRequests;
 import io.holdfast.spi.request.PinRequests.Listing;
 import io.holdfast.spi.state.State;
+import io.holdfast.spi.stream.HeapSize;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,8 @@ final class RequestWalk {
         if (next == page.size() && rest.from() < rest.until()) {
             page = state.get(this::read);
             next = 0;
-            rest = new CreationRange(rest.from(), page.size() < size ? rest.from() : page.get(size - 1).created().toEpochMilli());
+            boolean isFull = page.size() == size || HeapSize.of(page) >= HeapSize.BATCH;
+            rest = new CreationRange(rest.from(), isFull ? page.get(page.size() - 1).created().toEpochMilli() : rest.from());
             size = MOST;
         }
         return next < page.size() ? page.get(next++) : null;
@@ -50,8 +52,10 @@ final class RequestWalk {
         PinRequests all = PinRequests.of(from).orElse(null);
         if (all != null) {
             try (all; Listing some = cid == null ? all.list(rest) : all.list(cid, rest)) {
-                while (found.size() < size && some.next()) {
-                    found.add(some.request());
+                for (long bytes = 0; found.size() < size && bytes < HeapSize.BATCH && some.next();) {
+                    PinRequest request = some.request();
+                    found.add(request);
+                    bytes += HeapSize.of(request);
                 }
             }
         }

@@ -112,7 +112,10 @@ public final class Requests implements PinRequestService {
     @Override
     public CompletionStage<RequestPage> list(RequestQuery query) {
         try {
-            return CompletableFuture.supplyAsync(new RequestSearch(state, cluster, this::infos, query, mostUnfinished)::find, listings);
+            RequestSearch search = new RequestSearch(state, cluster, this::infos, query, mostUnfinished);
+            CompletableFuture<RequestPage> page = CompletableFuture.supplyAsync(search::find, listings);
+            page.whenComplete((found, e) -> search.cancel());
+            return page;
         } catch (RejectedExecutionException e) {
             return CompletableFuture
                     .failedFuture(new ClusterException.NotReady("too many listings of pin requests: " + (LISTINGS + WAITING), RETRY_AFTER));

@@ -5,6 +5,7 @@ import io.holdfast.model.Pin;
 import io.holdfast.model.PinFilter;
 import io.holdfast.spi.part.Part;
 import io.holdfast.spi.state.State;
+import io.holdfast.spi.stream.HeapSize;
 import io.holdfast.tracker.engine.operation.TrackedPin;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -57,7 +58,8 @@ final class PinsetSearch implements PairSource {
 
     private Void search(State from) {
         try (State.Pins pins = from.candidates(filter, after)) {
-            for (int look = 0; look < looks; look++) {
+            long bytes = 0;
+            for (int look = 0; look < looks && bytes < HeapSize.BATCH; look++) {
                 ended = !pins.next();
                 if (ended) {
                     break;
@@ -66,6 +68,7 @@ final class PinsetSearch implements PairSource {
                 Pin pin = pins.pin();
                 if (filter.matches(pin)) {
                     found.add(pin);
+                    bytes += HeapSize.of(pin);
                 }
             }
         }

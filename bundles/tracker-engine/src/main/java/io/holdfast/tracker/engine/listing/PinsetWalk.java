@@ -4,6 +4,7 @@ import io.holdfast.model.Cid;
 import io.holdfast.model.Pin;
 import io.holdfast.spi.part.Part;
 import io.holdfast.spi.state.State;
+import io.holdfast.spi.stream.HeapSize;
 import io.holdfast.tracker.engine.operation.TrackedPin;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,8 @@ public final class PinsetWalk implements PairSource {
         List<Pin> pins = state.get(s -> read(s, after, max));
         List<TrackedPin> knowns = known.apply(after, max);
         // a full list may go on behind its last element: nothing is known from there on
-        Cid end = least(pins.size() == max ? pins.get(max - 1).cid() : null, knowns.size() == max ? knowns.get(max - 1).cid() : null);
+        boolean isFull = pins.size() == max || HeapSize.of(pins) >= HeapSize.BATCH;
+        Cid end = least(isFull ? pins.get(pins.size() - 1).cid() : null, knowns.size() == max ? knowns.get(max - 1).cid() : null);
         List<Pair> out = merge(pins, knowns, end);
         before = after;
         after = end;
@@ -62,11 +64,13 @@ public final class PinsetWalk implements PairSource {
         ended = false;
     }
 
-    public static List<Pin> read(State state, Cid after, int max) {
+    private static List<Pin> read(State state, Cid after, int max) {
         List<Pin> out = new ArrayList<>();
         try (State.Pins pins = state.list(after)) {
-            while (out.size() < max && pins.next()) {
-                out.add(pins.pin());
+            for (long bytes = 0; out.size() < max && bytes < HeapSize.BATCH && pins.next();) {
+                Pin pin = pins.pin();
+                out.add(pin);
+                bytes += HeapSize.of(pin);
             }
         }
         return out;

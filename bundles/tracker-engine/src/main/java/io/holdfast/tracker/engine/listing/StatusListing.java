@@ -3,6 +3,7 @@ package io.holdfast.tracker.engine.listing;
 import io.holdfast.model.Cid;
 import io.holdfast.model.PinInfo;
 import io.holdfast.model.StatusFilter;
+import io.holdfast.spi.stream.HeapSize;
 import io.holdfast.tracker.engine.operation.TrackedPin;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,10 +39,17 @@ public final class StatusListing implements PagedFeed.Source<PinInfo> {
         List<TrackedPin> piece = known.apply(after, max);
         ended = piece.size() < max;
         List<PinInfo> out = new ArrayList<>();
+        long bytes = 0;
         for (TrackedPin k : piece) {
+            if (bytes >= HeapSize.BATCH) {
+                ended = false;
+                break;
+            }
             after = k.cid();
             if (filter.matches(k.status())) {
-                out.add(info.apply(k));
+                PinInfo status = info.apply(k);
+                out.add(status);
+                bytes += HeapSize.of(status);
             }
         }
         return out;

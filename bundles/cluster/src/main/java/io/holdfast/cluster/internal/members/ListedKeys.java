@@ -1,0 +1,25 @@
+package io.holdfast.cluster.internal.members;
+
+import io.holdfast.model.PeerRepoGc;
+import io.holdfast.model.RepoGc;
+import org.jspecify.annotations.NullMarked;
+
+/** Chooses the lines that the answer to a garbage collection lists. A collection can remove more blocks than the heap could name. */
+@NullMarked
+final class ListedKeys {
+    private static final int MAX_KEYS = 100_000;
+    private static final int MAX_ERRORS = 1000;
+
+    private long keys;
+    private long errors;
+
+    boolean admits(RepoGc line) {
+        return line.error().isEmpty() ? ++keys <= MAX_KEYS : ++errors <= MAX_ERRORS;
+    }
+
+    PeerRepoGc shorten(PeerRepoGc gc) {
+        return gc.keys() == null
+                ? gc
+                : new PeerRepoGc(gc.peer(), gc.peername(), gc.keys().stream().filter(this::admits).toList(), gc.error());
+    }
+}
