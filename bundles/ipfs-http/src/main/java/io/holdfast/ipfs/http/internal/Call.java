@@ -53,6 +53,10 @@ final class Call implements ResponseParser.Sink {
             return new Request(path, null, List.of(), null, CallKind.LOOKUP, false, limit);
         }
 
+        static Request localBlock(String path, Duration limit) {
+            return new Request(path, null, List.of(), null, CallKind.LOCAL_BLOCK, false, limit);
+        }
+
         static Request slow(String path, Duration limit) {
             return new Request(path, null, List.of(), null, CallKind.LONG, false, limit);
         }

@@ -7,8 +7,10 @@ import org.jspecify.annotations.NullMarked;
 enum CallKind {
     /** The daemon answers from what it has. */
     SHORT(64),
+    /** The daemon sends a block that it has. Each of these calls holds a block in memory. */
+    LOCAL_BLOCK(8),
     /** The daemon may look for content on its network, up to the timeout if nobody has it. */
-    LOOKUP(256),
+    LOOKUP(512),
     /** Lasts as long as its work, such as a pin. */
     LONG(1024);
 

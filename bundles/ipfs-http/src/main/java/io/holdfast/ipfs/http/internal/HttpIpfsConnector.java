@@ -314,12 +314,12 @@ public final class HttpIpfsConnector implements IpfsConnector, MetricSource {
 
     @Override
     public CompletableFuture<ByteBuffer> getLocalBlock(Cid cid) {
-        return getBlock(cid, Call.Request.of("block/get?arg=" + cid + "&offline=true", settings.requestTimeout()));
+        return getBlock(cid, Call.Request.localBlock("block/get?arg=" + cid + "&offline=true", settings.requestTimeout()));
     }
 
     private CompletableFuture<ByteBuffer> getBlock(Cid cid, Call.Request request) {
         return Blocks.isIdentity(cid) ? CompletableFuture.completedFuture(ByteBuffer.wrap(cid.multihash().digest()))
-                : operation(op -> rpc.call(op, request, KuboRpc.MAX_BLOCK, ByteBuffer::wrap));
+                : operation(op -> rpc.block(op, request));
     }
 
     <T> CompletableFuture<T> ask(String path, KuboRpc.Reader<T> reader) {

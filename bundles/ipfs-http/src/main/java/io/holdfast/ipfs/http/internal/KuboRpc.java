@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The daemon's calls as futures, over the transport; these complete on its thread. */
 final class KuboRpc {
@@ -20,10 +21,9 @@ final class KuboRpc {
 
     /** More than any answer but a block; what is longer is not held in memory, whatever the daemon sends. */
     static final int MAX_BODY = 4 * 1024 * 1024;
-    /** More than any block. */
-    static final int MAX_BLOCK = 64 * 1024 * 1024;
 
     private final Transport transport;
+    private final AtomicLong arrivingBytes = new AtomicLong();
 
     KuboRpc(Transport transport) {
         this.transport = transport;
@@ -39,18 +39,13 @@ final class KuboRpc {
 
     /** Makes a call of which the whole answer is wanted. */
     <T> CompletableFuture<T> call(Operation<?> op, Call.Request request, Reader<T> reader) {
-        return call(op, request, MAX_BODY, reader);
-    }
-
-    /** The same for an answer of at most so many bytes. */
-    <T> CompletableFuture<T> call(Operation<?> op, Call.Request request, int max, Reader<T> reader) {
         CompletableFuture<T> result = new CompletableFuture<>();
         ByteArrayOutputStream body = new ByteArrayOutputStream(512);
         return start(op, request, result, new Answer(result) {
             @Override
             void take(ByteBuffer piece) throws IOException {
-                if (body.size() + piece.remaining() > max) {
-                    throw new IOException("longer than " + max + " bytes");
+                if (body.size() + piece.remaining() > MAX_BODY) {
+                    throw new IOException("longer than " + MAX_BODY + " bytes");
                 }
                 byte[] bytes = new byte[piece.remaining()];
                 piece.get(bytes);
@@ -60,6 +55,24 @@ final class KuboRpc {
             @Override
             void ended() throws IOException {
                 result.complete(reader.read(body.toByteArray()));
+            }
+        });
+    }
+
+    /** Makes a call whose answer is a block. */
+    CompletableFuture<ByteBuffer> block(Operation<?> op, Call.Request request) {
+        CompletableFuture<ByteBuffer> result = new CompletableFuture<>();
+        ArrivingBlock block = new ArrivingBlock(arrivingBytes);
+        op.whenComplete((bytes, e) -> block.release());
+        return start(op, request, result, new Answer(result) {
+            @Override
+            void take(ByteBuffer piece) throws IOException {
+                block.add(piece);
+            }
+
+            @Override
+            void ended() {
+                result.complete(block.join());
             }
         });
     }

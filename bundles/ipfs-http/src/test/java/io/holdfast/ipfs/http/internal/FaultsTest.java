@@ -231,7 +231,7 @@ class FaultsTest {
     @Test
     void answersWhileContentIsLookedForThatNobodyHas() {
         daemon.searches(true);
-        List<CompletableFuture<ByteBuffer>> lookups = IntStream.range(0, 300)
+        List<CompletableFuture<ByteBuffer>> lookups = IntStream.range(0, CallKind.LOOKUP.places + 44)
                 .mapToObj(i -> connector.getBlock(DagPb.leaf("nowhere " + i).cid())).toList();
         eventually(() -> daemon.open() > 100);
         Cid leaf = daemon.put(DagPb.leaf("here"));
