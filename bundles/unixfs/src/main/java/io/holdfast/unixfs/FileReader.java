@@ -100,7 +100,8 @@ public final class FileReader {
 
     private CompletionStage<ByteBuffer> ask(Level level) {
         long at = level.start;
-        for (int i = level.next; i < level.links.size() && i <= level.next + AHEAD && at < end; i++) {
+        int ahead = source.allowsReadAhead() ? AHEAD : 0;
+        for (int i = level.next; i < level.links.size() && i <= level.next + ahead && at < end; i++) {
             if (i - level.next >= level.asked.size()) {
                 level.asked.add(source.get(level.links.get(i).cid()));
             }
