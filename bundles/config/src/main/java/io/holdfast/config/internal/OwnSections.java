@@ -23,6 +23,7 @@ final class OwnSections {
     private static Section http() {
         return Section.of("holdfast.http", "HOLDFAST_HTTP_",
                 Key.texts("gateway_listen_multiaddress", Rule.LISTENERS_OR_NONE, "/ip4/127.0.0.1/tcp/8081"),
+                Key.duration("gateway_timeout", "30s", Rule.POSITIVE_DURATION),
                 Key.texts("allowed_hosts", Rule.HOST_NAMES));
     }
 

@@ -85,7 +85,7 @@ class CheckerTest {
         "{'api':{'restapi':{'basic_auth_credentials':{}}}} | api.restapi.basic_auth_credentials: found {}, expected null, or at least one user with a password",
         "{'api':{'restapi':{'http_listen_multiaddress':'/udp/x'}}} | api.restapi.http_listen_multiaddress: found \"/udp/x\", expected at least one /ip4/<address>/tcp/<port>, /ip6/<address>/tcp/<port> or /unix/<path>",
         "{'holdfast':{'tracker_durable':{'retry_delay':'1h'}}} | holdfast.tracker_durable.retry_max_delay: found \"10m0s\", expected at least retry_delay, which is 1h",
-        "{'holdfast':{'http':{'gateway':'x'}}} | holdfast.http.gateway: found an unknown key, expected one of gateway_listen_multiaddress, allowed_hosts",
+        "{'holdfast':{'http':{'gateway':'x'}}} | holdfast.http.gateway: found an unknown key, expected one of gateway_listen_multiaddress, gateway_timeout, allowed_hosts",
         "{'holdfast':{'uses':{}}} | holdfast.uses: found an unknown key, expected use",
         "{'holdfast':{'ipfs_embedded':{'storage_max':'ten'}}} | holdfast.ipfs_embedded.storage_max: found \"ten\", expected a size such as \"10GB\" or \"512MiB\", at least 2MB",
         "{'api':{'pinsvcapi':{'ssl_cert_file':'x'}}} | api.pinsvcapi.ssl_key_file: found nothing, expected a value, as there is ssl_cert_file",
