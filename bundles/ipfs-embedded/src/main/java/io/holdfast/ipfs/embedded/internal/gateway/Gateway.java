@@ -1,6 +1,7 @@
 package io.holdfast.ipfs.embedded.internal.gateway;
 
 import io.holdfast.ipfs.embedded.internal.archive.NotArchivableException;
+import io.holdfast.ipfs.embedded.internal.message.DownloadMemory;
 import io.holdfast.ipfs.embedded.internal.message.GatewayAnswer;
 import io.holdfast.ipfs.embedded.internal.message.GatewayRequest;
 import io.holdfast.ipfs.embedded.internal.message.Refusal;
@@ -13,10 +14,14 @@ import io.holdfast.unixfs.PathResolver;
 import io.holdfast.unixfs.UnixFs;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.io.EOFException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -30,15 +35,23 @@ public final class Gateway {
     private static final String RESPONSE_HEADERS =
             "Content-Length, Content-Range, X-Chunked-Output, X-Ipfs-Path, X-Ipfs-Roots, X-Stream-Output";
 
+    /** Fewer than the kubo connector's look-ups, which also resolve the paths of pins. */
+    private static final int MAX_SEARCHES = 384;
+    /** Reading ahead speeds up a few downloads. Many keep the daemon busy without it. */
+    private static final int MAX_READING_AHEAD = 8;
+
+    private final Semaphore readAheadPermits = new Semaphore(MAX_READING_AHEAD);
     private final GatewayContent content;
 
-    public Gateway(GatewayContent content) {
-        this.content = content;
+    /** @param timeout for each block */
+    public Gateway(GatewayContent content, Supplier<Duration> timeout) {
+        this.content = new BlockSearches(content, MAX_SEARCHES, timeout);
     }
 
     /** Answers a request. Must be in asynchronous mode; does not block. Fails when the answer cannot be finished. */
     public CompletionStage<Void> handle(HttpServletRequest request, HttpServletResponse response) {
-        GatewayAnswer answer = new GatewayAnswer(request, response);
+        DownloadMemory memory = new DownloadMemory(request, readAheadPermits);
+        GatewayAnswer answer = new GatewayAnswer(request, response, memory);
         allowOtherSites(response);
         if (!request.getMethod().equals("GET") && !request.getMethod().equals("HEAD")) {
             response.setHeader("Allow", METHODS);
@@ -47,7 +60,7 @@ public final class Gateway {
         }
         try {
             String moved = OtherPaths.redirect(request);
-            return moved != null ? answer.redirect(moved) : serve(new GatewayRequest(request), answer, ClientLookups.of(request, content));
+            return moved != null ? answer.redirect(moved) : download(request, answer, memory);
         } catch (RuntimeException e) {
             return failed(answer, request.getRequestURI(), false, e);
         }
@@ -61,8 +74,17 @@ public final class Gateway {
         response.setHeader("Access-Control-Expose-Headers", RESPONSE_HEADERS);
     }
 
-    private CompletionStage<Void> serve(GatewayRequest request, GatewayAnswer answer, BlockSource anywhere) {
-        BlockSource source = request.onlyIfCached() ? content::getLocal : anywhere;
+    private CompletionStage<Void> download(HttpServletRequest http, GatewayAnswer answer, DownloadMemory memory) {
+        GatewayRequest request = new GatewayRequest(http);
+        memory.reserve();
+        ClientLookups lookups = ClientLookups.of(http, memory::allowsReadAhead, request.onlyIfCached() ? content::getLocal : content);
+        return serve(request, answer, lookups).whenComplete((sent, e) -> {
+            lookups.cancelAll();
+            memory.endReadAhead();
+        });
+    }
+
+    private CompletionStage<Void> serve(GatewayRequest request, GatewayAnswer answer, BlockSource source) {
         List<Cid> read = new ArrayList<>();
         BlockSource noting = cid -> {
             read.add(cid);
@@ -113,10 +135,13 @@ public final class Gateway {
             return answer.error(refusal.status(), reason);
         }
         String message = "cannot show " + path + ": " + reason;
+        if (e instanceof ClusterException.NotReady busy) {
+            return answer.unavailable(message, busy.retryAfter());
+        }
         if (e instanceof ClusterException.NotFound) {
             return answer.error(onlyIfCached ? 412 : 404, message);
         }
-        if (e instanceof UnixFs.NoSuchPathException) {
+        if (e instanceof UnixFs.NoSuchPathException || e instanceof EOFException) {
             return answer.error(404, message);
         }
         if (e instanceof NotArchivableException) {

@@ -57,6 +57,8 @@ final class BodyWriter implements WriteListener {
                     piece();
                     continue;
                 }
+                // the reservation covers one piece at a time
+                rest = ByteBuffer.allocate(0);
                 CompletableFuture<@Nullable ByteBuffer> next = content.next().toCompletableFuture();
                 if (!next.isDone()) {
                     next.whenComplete((bytes, e) -> {

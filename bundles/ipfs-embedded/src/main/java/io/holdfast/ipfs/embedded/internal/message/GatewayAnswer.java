@@ -1,12 +1,14 @@
 package io.holdfast.ipfs.embedded.internal.message;
 
 import io.holdfast.ipfs.embedded.internal.archive.ByteStream;
+import io.holdfast.model.ClusterException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -30,10 +32,12 @@ public final class GatewayAnswer {
 
     private final HttpServletRequest request;
     private final HttpServletResponse response;
+    private final DownloadMemory memory;
     private final boolean head;
     private final Map<String, String> headers = new LinkedHashMap<>();
 
-    public GatewayAnswer(HttpServletRequest request, HttpServletResponse response) {
+    public GatewayAnswer(HttpServletRequest request, HttpServletResponse response, DownloadMemory memory) {
+        this.memory = memory;
         this.request = request;
         this.response = response;
         this.head = request.getMethod().equals("HEAD");
@@ -99,6 +103,13 @@ public final class GatewayAnswer {
         return text(status, message);
     }
 
+    /** 503. */
+    public CompletionStage<Void> unavailable(String message, Duration retryAfter) {
+        headers.clear();
+        header("Retry-After", Long.toString(Math.max(1, retryAfter.toSeconds())));
+        return text(503, message);
+    }
+
     private CompletionStage<Void> text(int status, String message) {
         strictType("text/plain; charset=utf-8");
         byte[] text = (message + "\n").getBytes(StandardCharsets.UTF_8);
@@ -148,7 +159,16 @@ public final class GatewayAnswer {
     }
 
     private CompletionStage<Void> send(int status, long length, ByteStream content) {
-        return head ? begin(status, length, null, content) : content.next().thenCompose(first -> begin(status, length, first, content));
+        if (head) {
+            return begin(status, length, null, content);
+        }
+        ByteStream charged;
+        try {
+            charged = memory.charged(content, length);
+        } catch (ClusterException.NotReady busy) {
+            return CompletableFuture.failedFuture(busy);
+        }
+        return charged.next().thenCompose(first -> begin(status, length, first, charged));
     }
 
     private CompletionStage<Void> begin(int status, long length, @Nullable ByteBuffer first, ByteStream content) {

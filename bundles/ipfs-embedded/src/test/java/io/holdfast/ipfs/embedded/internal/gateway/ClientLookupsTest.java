@@ -19,7 +19,7 @@ class ClientLookupsTest {
         HttpServletRequest request = (HttpServletRequest) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[] {HttpServletRequest.class}, (proxy, method, args) -> left);
         List<CompletableFuture<ByteBuffer>> atDaemon = new ArrayList<>();
-        BlockSource blocks = ClientLookups.of(request, cid -> {
+        BlockSource blocks = ClientLookups.of(request, () -> true, cid -> {
             atDaemon.add(0, new CompletableFuture<>());
             return atDaemon.get(0);
         });

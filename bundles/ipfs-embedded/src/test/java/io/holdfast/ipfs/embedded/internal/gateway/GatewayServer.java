@@ -16,6 +16,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -67,7 +68,7 @@ final class GatewayServer implements AutoCloseable {
                 return block == null ? CompletableFuture.failedFuture(new ClusterException.NotFound("block not found: " + cid))
                         : CompletableFuture.completedFuture(ByteBuffer.wrap(block));
             }
-        });
+        }, () -> Duration.ofMinutes(1));
         port.setHost("127.0.0.1");
         server.addConnector(port);
         ServletContextHandler context = new ServletContextHandler();
