@@ -119,8 +119,8 @@ class BudgetsIT {
         assertThat(statuses(readers)).containsOnly(200, 503);
         long closed = metric("refusals_total", "connections");
         open(100, node.rest(), upload("chunker=size-" + LARGEST_CHUNK, 1 << 30) + PART + "begun");
-        open(1000, node.rest(), "GET /health HTTP/1.1\r\n" + "a:b\r\n".repeat(1600));
-        eventually("half-sent heads are closed", BOUND, () -> metric("refusals_total", "connections") > closed + 800);
+        open(1000, node.rest(), "GET /health HTTP/1.1\r\n" + ("a:" + "b".repeat(27) + "\r\n").repeat(256));
+        eventually("half-sent heads are closed", BOUND, () -> metric("refusals_total", "connections") > closed + 300);
     }
 
     private String add(String query, int size) throws Exception {

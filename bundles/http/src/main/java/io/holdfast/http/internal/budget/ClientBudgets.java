@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.jetty.io.ArrayByteBufferPool;
 import org.eclipse.jetty.io.ByteBufferPool;
 import org.eclipse.jetty.io.Connection;
@@ -34,6 +35,8 @@ public final class ClientBudgets {
     /** If file descriptors are scarce, a client costs so much that the budget ends before they do. */
     final long minConnectionCost;
     final long minTransferCost;
+    /** The bytes of connections that were cut, and that Jetty has not let go yet. */
+    final AtomicLong closingBytes = new AtomicLong();
     private final Set<ClientConnection> open = ConcurrentHashMap.newKeySet();
     /** The next connections to close. */
     private final Queue<Candidate> candidates = new ArrayDeque<>();

@@ -1,7 +1,9 @@
 package io.holdfast.http.internal.budget;
 
 import java.util.function.BooleanSupplier;
+import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.AbstractEndPoint;
 import org.eclipse.jetty.io.EndPoint;
@@ -21,9 +23,11 @@ final class ClientConnection extends HttpConnection {
     private static final int BUFFERS = 72 << 10;
     /** The parser's text buffers keep their largest size, and the request holds copies. */
     private static final int PER_HEAD_BYTE = 4;
-    /** For each header and query parameter: a head of 8 KiB can have thousands. */
+    /** For each header and query parameter. */
     private static final int PER_FIELD = 160;
     private static final int MAX_TRAILERS = 16;
+    private static final int MAX_HEADERS = 256;
+    private static final int MAX_DELAYS = 100;
 
     private final ClientBudgets budgets;
     private final AbstractEndPoint transport;
@@ -31,6 +35,7 @@ final class ClientConnection extends HttpConnection {
     private int fields;
     private volatile long headCost;
     private volatile long charged;
+    private long closing;
     private boolean isClosed;
     private volatile @Nullable Reservation running;
 
@@ -55,6 +60,15 @@ final class ClientConnection extends HttpConnection {
 
     @Override
     public void onFillable() {
+        read(0);
+    }
+
+    /** Jetty frees a closed connection in a queued task. If much memory waits for that, reading queues behind those tasks. */
+    private void read(int delays) {
+        if (running == null && delays < MAX_DELAYS && budgets.closingBytes.get() > budgets.connections.capacity() / 4) {
+            getExecutor().execute(() -> read(delays + 1));
+            return;
+        }
         super.onFillable();
         weighHead();
         charge();
@@ -63,7 +77,7 @@ final class ClientConnection extends HttpConnection {
 
     @Override
     public void onClose(@Nullable Throwable cause) {
-        release();
+        release(false);
         super.onClose(cause);
     }
 
@@ -101,8 +115,15 @@ final class ClientConnection extends HttpConnection {
         }
     }
 
-    private void release() {
+    private void release(boolean isStillHeld) {
         synchronized (lock) {
+            if (!isStillHeld) {
+                budgets.closingBytes.addAndGet(-closing);
+                closing = 0;
+            } else if (!isClosed) {
+                closing = charged;
+                budgets.closingBytes.addAndGet(closing);
+            }
             isClosed = true;
         }
         charge();
@@ -139,16 +160,18 @@ final class ClientConnection extends HttpConnection {
     }
 
     private void cut() {
-        release();
+        release(true);
         transport.close(new EofException("the client is silent, and others need its memory"));
     }
 
     private final class FieldCounter extends RequestHandler {
+        private int headers;
         private int trailers;
 
         @Override
         public void startRequest(String method, String uri, HttpVersion version) {
             fields = 0;
+            headers = 0;
             trailers = 0;
             for (int at = uri.indexOf('&'); at >= 0; at = uri.indexOf('&', at + 1)) {
                 fields++;
@@ -158,6 +181,9 @@ final class ClientConnection extends HttpConnection {
 
         @Override
         public void parsedHeader(HttpField field) {
+            if (++headers > MAX_HEADERS) {
+                throw new HttpException.RuntimeException(HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE_431);
+            }
             fields++;
             super.parsedHeader(field);
         }

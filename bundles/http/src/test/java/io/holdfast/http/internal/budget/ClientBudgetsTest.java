@@ -106,6 +106,13 @@ class ClientBudgetsTest {
     }
 
     @Test
+    void tooManyHeadersGet431() throws Exception {
+        start(100_000);
+        assertThat(RawHttp.ask(address, "GET", "/", "a:b,".repeat(254).split(",")).status()).isEqualTo(200);
+        assertThat(RawHttp.ask(address, "GET", "/", "a:b,".repeat(255).split(",")).status()).isEqualTo(431);
+    }
+
+    @Test
     void theOldestIdleConnectionClosesBeforeFileDescriptorsRunOut() throws Exception {
         start(40);
         CompletableFuture<Void> busy = stall("/");
