@@ -13,6 +13,7 @@ import io.holdfast.tracker.engine.listing.PinsetWalk;
 import io.holdfast.tracker.engine.operation.PinOperation.Kind;
 import io.holdfast.tracker.engine.operation.SubmissionWatch;
 import io.holdfast.tracker.engine.operation.TrackedPin;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,6 +38,7 @@ import org.slf4j.LoggerFactory;
 final class ChangeReader {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeReader.class);
     private static final int PIECE = 1024;
+    private static final int PINS_AT_ONCE = 16;
     private static final long LOOK_MILLIS = 1000;
     /** So many calls are noted; more are looked up. */
     private static final int MOST_CALLS = 100_000;
@@ -159,12 +162,19 @@ final class ChangeReader {
         }
         List<Cid> cids = List.copyOf(wasHere.keySet());
         try (SubmissionWatch watch = tracker.operations.watch()) {
-            List<Optional<Pin>> pins = tracker.state.get(s -> s.get(cids));
+            Iterator<Optional<Pin>> pins = pinsOf(cids);
             for (int i = 0; i < cids.size(); i++) {
                 Cid cid = cids.get(i);
-                handle(watch, cid, pins.get(i).orElse(null), wasHere.getOrDefault(cid, false));
+                handle(watch, cid, pins.next().orElse(null), wasHere.getOrDefault(cid, false));
             }
         }
+    }
+
+    /** Reads a few pins at a time, because each may be large. */
+    private Iterator<Optional<Pin>> pinsOf(List<Cid> cids) {
+        return IntStream.iterate(0, from -> from < cids.size(), from -> from + PINS_AT_ONCE)
+                .mapToObj(from -> cids.subList(from, Math.min(cids.size(), from + PINS_AT_ONCE)))
+                .flatMap(some -> tracker.state.get(s -> s.get(some)).stream()).iterator();
     }
 
     private boolean wasHandedIn(Cid cid) {
@@ -206,9 +216,9 @@ final class ChangeReader {
             try (SubmissionWatch watch = tracker.operations.watch()) {
                 piece = tracker.unfinishedAfter(after, PIECE);
                 List<Cid> cids = piece.stream().map(TrackedPin::cid).toList();
-                List<Optional<Pin>> pins = tracker.state.get(s -> s.get(cids));
+                Iterator<Optional<Pin>> pins = pinsOf(cids);
                 for (int i = 0; i < piece.size(); i++) {
-                    reconciler.reconcile(watch, new PinsetWalk.Pair(cids.get(i), pins.get(i).orElse(null), piece.get(i)));
+                    reconciler.reconcile(watch, new PinsetWalk.Pair(cids.get(i), pins.next().orElse(null), piece.get(i)));
                 }
             }
             after = piece.isEmpty() ? null : piece.get(piece.size() - 1).cid();

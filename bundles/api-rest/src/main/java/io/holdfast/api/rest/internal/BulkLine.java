@@ -17,11 +17,17 @@ import jakarta.servlet.http.HttpServletResponse;
 record BulkLine(long number, Cid cid, Pin pin, Failure error) {
     /** Metadata and origins of a pin may be long, but not that long. */
     static final int MOST_BYTES = 1 << 20;
+    /** Each key takes far more heap than text, in every request that reads the pin. */
+    static final int MOST_KEYS = 10_000;
 
     /** A pin, see {@link PinsetText#pin}; null = one that needs no pin of its own. */
     static BulkLine pin(long number, byte[] bytes, int from, int length) {
         try {
             Pin pin = PinsetText.pin(bytes, from, length);
+            int keys = pin == null || pin.options().metadata() == null ? 0 : pin.options().metadata().size();
+            if (keys > MOST_KEYS) {
+                return broken(number, "metadata: found " + keys + " keys, expected at most " + MOST_KEYS);
+            }
             return pin == null ? null : new BulkLine(number, pin.cid(), pin, null);
         } catch (IllegalArgumentException e) {
             return broken(number, e.getMessage());

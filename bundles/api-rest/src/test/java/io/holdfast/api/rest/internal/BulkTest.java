@@ -60,6 +60,14 @@ class BulkTest {
     }
 
     @Test
+    void a_pin_with_too_many_metadata_keys_is_refused() throws Exception {
+        String keys = IntStream.range(0, BulkLine.MOST_KEYS).mapToObj(i -> "\"" + i + "\":\"\"").collect(Collectors.joining(","));
+        String open = "{\"cid\":\"" + cid(1) + "\",\"metadata\":{" + keys;
+        assertThat(send("POST", "?quiet=true", open + "}}\n" + open + ",\"more\":\"\"}}\n").body())
+                .contains("found 10001 keys, expected at most 10000").endsWith("{\"done\":1,\"failed\":1}\n");
+    }
+
+    @Test
     void each_line_is_answered_and_a_broken_one_stops_no_other() throws Exception {
         Answer a = send("POST", "", "{\"cid\":\"" + RestFixture.V0 + "\",\"name\":\"a\"}\n\n  \r\n{\"cid\":7}\n{\"cid\":\"" + RestFixture.V1
                 + "\",\"type\":\"pin\",\"mode\":\"direct\"}\r\nnonsense\n{}\n{\"cid\":\"" + cid(1) + "\"} x");

@@ -7,6 +7,7 @@ import io.holdfast.model.PinFilter;
 import io.holdfast.model.PinType;
 import io.holdfast.spi.part.Part;
 import io.holdfast.spi.state.State;
+import io.holdfast.spi.stream.HeapSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class PinPages {
     private static final int MOST_LOOKS = 100_000;
+    /** A page ends early if its large pins take too much heap. */
+    private static final long LARGE_PIN = 8 << 10;
+    private static final long MOST_LARGE_BYTES = 8 << 20;
 
     private final Part<State> state;
 
@@ -46,13 +50,15 @@ final class PinPages {
     Page read(PinFilter filter, @Nullable Cid after, int most) {
         return state.get(s -> {
             List<Pin> found = new ArrayList<>();
+            long largeBytes = 0;
             try (State.Pins pins = s.candidates(filter, after)) {
                 for (int looks = 1; pins.next(); looks++) {
                     Pin pin = pins.pin();
                     if (filter.matches(pin) && isPlaced(pin)) {
                         found.add(pin);
+                        largeBytes += Math.max(0, HeapSize.of(pin) - LARGE_PIN);
                     }
-                    if (found.size() == most || looks == MOST_LOOKS) {
+                    if (found.size() == most || looks == MOST_LOOKS || largeBytes > MOST_LARGE_BYTES) {
                         return new Page(found, pin.cid());
                     }
                 }

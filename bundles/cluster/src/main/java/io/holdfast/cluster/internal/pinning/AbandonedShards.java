@@ -10,7 +10,6 @@ import io.holdfast.spi.state.State;
 import io.holdfast.spi.state.State.Expiry;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -64,8 +63,8 @@ public final class AbandonedShards {
 
     private CompletionStage<Void> unpin(@Nullable Expiry after) {
         List<Expiry> page = state.get(s -> s.expiring(after, PAGE));
-        List<Optional<Pin>> pins = state.get(s -> s.get(page.stream().map(Expiry::cid).toList()));
-        List<Cid> abandoned = pins.stream().flatMap(Optional::stream).filter(this::isAbandoned).map(Pin::cid).toList();
+        List<Cid> abandoned = state.get(s -> page.stream().map(Expiry::cid)
+                .filter(cid -> s.get(cid).filter(this::isAbandoned).isPresent()).toList());
         if (!abandoned.isEmpty()) {
             LOG.info("unpinning {} shards of uploads that were never finished", abandoned.size());
         }

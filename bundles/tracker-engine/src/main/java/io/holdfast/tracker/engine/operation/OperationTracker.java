@@ -5,6 +5,7 @@ import io.holdfast.model.Pin;
 import io.holdfast.model.TrackerStatus;
 import io.holdfast.spi.event.Event;
 import io.holdfast.spi.event.EventListeners;
+import io.holdfast.spi.stream.HeapSize;
 import io.holdfast.tracker.engine.operation.PinOperation.Kind;
 import io.holdfast.tracker.engine.operation.PinOperation.Phase;
 import io.holdfast.tracker.engine.setup.QueueLimits;
@@ -22,6 +23,7 @@ import java.util.function.Supplier;
 public final class OperationTracker {
     /** IPFS Cluster's text. */
     static final String FULL = "pin/unpin operation queue is full. Try increasing max_pin_queue_size";
+    private static final int BYTES_PER_OPERATION = 2048;
 
     final Object lock = new Object();
     private final OperationTable table;
@@ -88,7 +90,7 @@ public final class OperationTracker {
         return table.troubledAfter(after, max);
     }
 
-    /** How many operations in memory wait or run: those that pin, or the others. They do not take each other's room. */
+    /** The room that waiting and running operations take: those that pin, or the others. A large pin counts as several operations. */
     public int active(boolean pinning) {
         synchronized (lock) {
             return pinning ? pins : others;
@@ -96,10 +98,11 @@ public final class OperationTracker {
     }
 
     private void count(PinOperation op, int change) {
+        int room = change * (int) (1 + HeapSize.of(op.pin) / BYTES_PER_OPERATION);
         if (op.kind() == Kind.PIN) {
-            pins += change;
+            pins += room;
         } else {
-            others += change;
+            others += room;
         }
     }
 
@@ -208,7 +211,9 @@ public final class OperationTracker {
         PinOperation old = table.get(pin.cid());
         if (old != null && old.kind() == kind && old.isActive()) {
             boolean sameWork = old.phase == Phase.QUEUED || kind != Kind.PIN || sameWork(old.pin, pin);
+            count(old, -1);
             old.pin = pin;
+            count(old, 1);
             if (sameWork) {
                 return null;
             }
