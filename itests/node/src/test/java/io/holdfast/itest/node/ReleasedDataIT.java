@@ -63,8 +63,7 @@ class ReleasedDataIT {
         List<String> requests = requests(Files.readString(released.resolve("requests")));
         assertThat(requests).hasSize(3);
         eventually("the pin requests", BOUND, () -> requests(get(node.pinningService() + "/pins")), requests::equals);
-        assertThat(get(node.gateway() + "/ipfs/" + firstWith("sharded", statuses)))
-                .isEqualTo(Files.readString(released.resolve("sharded")));
+        assertThat(get(node.gateway() + "/ipfs/" + firstWith("sharded", statuses))).isEqualTo(Files.readString(released.resolve("sharded")));
     }
 
     private static List<String> requests(String listing) {
