@@ -2,6 +2,7 @@ package io.holdfast.http.internal;
 
 import io.holdfast.http.internal.access.ListenerAccess;
 import io.holdfast.http.internal.access.RequestAdmission;
+import io.holdfast.http.internal.budget.ClientBudgets;
 import io.holdfast.model.ClusterException;
 import io.holdfast.spi.api.Listeners.Listener;
 import io.holdfast.spi.host.Stream;
@@ -63,6 +64,7 @@ final class FrontServer {
     private final Server server;
     private final Connectors connectors;
     private final WatchedClients clients;
+    private final ClientBudgets budgets = new ClientBudgets();
 
     /** A listener, with the settings that it follows. */
     private record Opened(AbstractConnector connector, HeaderDeadline deadline, FrontSettings settings) {
@@ -80,7 +82,7 @@ final class FrontServer {
         this.admission = admission;
         QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 4);
         threads.setName("http");
-        server = new Server(threads);
+        server = new Server(threads, null, ClientBudgets.bufferPool());
         server.setErrorHandler(new PlainErrors());
         connectors = new Connectors(server, certificates);
         clients = new WatchedClients(threads);
@@ -91,7 +93,7 @@ final class FrontServer {
             contexts.addHandler(context(slot, new FrontServlet(slot, apis, admission, counted, clients)));
         }
         server.setHandler(contexts);
-        tunnel = new StreamConnector(server, new HttpConnectionFactory(http(false)));
+        tunnel = new StreamConnector(server, budgets.connectionFactory(http(false)));
         tunnel.setName(REST);
         HeaderDeadline deadline = new HeaderDeadline();
         tunnel.addBean(deadline, false);
@@ -136,6 +138,7 @@ final class FrontServer {
     /** The figures of all slots. Any thread. */
     void collect(MetricSink sink) {
         requests.forEach(r -> r.collect(sink));
+        budgets.collect(sink);
     }
 
     /** Takes up renewed certificates. To be called every now and then. */
@@ -279,7 +282,7 @@ final class FrontServer {
 
     /** Binds an address. Its clients wait in the backlog until {@link #serve}. */
     private Opened open(Address address, FrontSettings s) throws Exception {
-        HttpConnectionFactory factory = new HttpConnectionFactory(http(address.tls() != null));
+        HttpConnectionFactory factory = budgets.connectionFactory(http(address.tls() != null));
         factory.setInputBufferSize(INPUT_BUFFER);
         AbstractConnector connector = connectors.of(address, factory);
         connector.setName(address.slot());
@@ -351,6 +354,7 @@ final class FrontServer {
         admission.sweep();
         tunnelled.sweep(now);
         clients.sweep();
+        budgets.sweep(now);
         retiring.entrySet().removeIf(e -> {
             boolean over = e.getKey().getConnectedEndPoints().isEmpty() || now - e.getValue() > RETIRE.toNanos();
             if (over) {

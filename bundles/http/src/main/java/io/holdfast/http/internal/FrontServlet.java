@@ -1,6 +1,7 @@
 package io.holdfast.http.internal;
 
 import io.holdfast.http.internal.access.RequestAdmission;
+import io.holdfast.http.internal.budget.Reservation;
 import io.holdfast.model.ClusterException;
 import io.holdfast.spi.api.Access.Verdict;
 import io.holdfast.spi.api.Api;
@@ -57,10 +58,12 @@ final class FrontServlet extends HttpServlet {
         async.setTimeout(0);
         long began = System.nanoTime();
         requests.begun();
+        Reservation reservation = Reservation.begin(slot, request, response);
         EndPoint connection = connection(request);
         HttpServletRequest from = new RelayedRequest(request, () -> clients.watch(connection));
         HttpServletResponse to = new RelayedResponse(response);
-        answer(apis.of(slot, request.getRequestURI()), api -> handle(api, from, to), from, to, error -> {
+        answer(apis.of(slot, request.getRequestURI()), reservation.admit(from, to, api -> handle(api, from, to)), from, to, error -> {
+            reservation.close();
             admission.ended(from);
             if (error != null) {
                 fail(request, response, unwrap(error));

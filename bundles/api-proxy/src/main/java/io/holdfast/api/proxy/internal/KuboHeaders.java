@@ -32,7 +32,7 @@ final class KuboHeaders {
 
     /** Completes when the answer has them, and tells whether the daemon allows the request's {@code Origin}. Does not fail. */
     CompletionStage<Boolean> copyTo(Exchange x) {
-        return cors(x).thenCompose(isAllowed -> copied().thenApply(headers -> {
+        return cors(x).thenCompose(isAllowed -> copied(x).thenApply(headers -> {
             set(x, headers, settings.get().copied());
             return isAllowed;
         }));
@@ -45,7 +45,7 @@ final class KuboHeaders {
             return CompletableFuture.completedFuture(false);
         }
         HttpFields asked = HttpFields.build().add("Origin", origin).add("Access-Control-Request-Method", request.getMethod());
-        return node.ask("OPTIONS", request.getRequestURI(), asked).handle((answer, e) -> {
+        return x.whileClientWaits(node.ask("OPTIONS", request.getRequestURI(), asked)).handle((answer, e) -> {
             if (e == null) {
                 set(x, answer.headers(), CORS);
             } else {
@@ -55,14 +55,14 @@ final class KuboHeaders {
         });
     }
 
-    private CompletionStage<HttpFields> copied() {
+    private CompletionStage<HttpFields> copied(Exchange x) {
         ProxySettings now = settings.get();
         Known before = known;
         if (before != null && before.by == now
                 && (now.copiedAnew().isZero() || System.nanoTime() - before.at < now.copiedAnew().toNanos())) {
             return CompletableFuture.completedFuture(before.headers);
         }
-        return node.ask("POST", now.copiedFrom(), HttpFields.EMPTY).handle((answer, e) -> {
+        return x.whileClientWaits(node.ask("POST", now.copiedFrom(), HttpFields.EMPTY)).handle((answer, e) -> {
             if (e != null) {
                 LOG.debug("the daemon does not give its headers: {}", e.getMessage());
                 return before == null ? HttpFields.EMPTY : before.headers;
