@@ -70,7 +70,9 @@ public final class BillOfMaterials {
         BillOfMaterials bill = new BillOfMaterials(args[0]);
         bill.addJars(EXPORT.resolve("node"), "bundles/");
         bill.addJars(EXPORT.resolve("lib"), "lib/");
+        bill.addImagePrograms();
         bill.writeNotice(args[0]);
+        write("licenses/origins.txt", Files.readAllBytes(LIST.resolveSibling("origins.txt")));
         write("sbom.cdx.json", (bill.sbom.toPrettyString() + "\n").getBytes(UTF_8));
     }
 
@@ -118,6 +120,12 @@ public final class BillOfMaterials {
                 copyTexts(library, jar, artifact, path);
                 add(parent, found(library, withVersion(row[2], jar, artifact), location), location + "!/" + path);
             }
+        }
+    }
+
+    private void addImagePrograms() {
+        for (Library library : libraries) {
+            library.rows("image", 2).forEach(row -> library.places().add(row[1] + " in the container image, as " + row[0]));
         }
     }
 
@@ -181,7 +189,8 @@ public final class BillOfMaterials {
 
     private void writeNotice(String version) throws IOException {
         List<String> lines = new ArrayList<>(List.of("Holdfast " + version + " is licensed under the Apache License 2.0: see LICENSE.",
-                "It contains the libraries below. sbom.cdx.json lists them in the CycloneDX format.",
+                "It contains the libraries below. sbom.cdx.json lists those of the archive in the CycloneDX format.",
+                "licenses/origins.txt names the original of each licence text.",
                 "The scripts and style sheets in javadoc/ come from the JDK: see javadoc/legal/."));
         for (Library library : libraries.stream().filter(shipped -> !shipped.places().isEmpty()).toList()) {
             for (String text : library.all("text")) {

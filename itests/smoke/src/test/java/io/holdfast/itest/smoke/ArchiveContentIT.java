@@ -10,6 +10,7 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -70,6 +71,50 @@ class ArchiveContentIT {
                     .filter(line -> line.startsWith("  Text:")).map(line -> home.resolve(line.replace("Text:", "").strip()));
             assertThat(texts).as("licence texts in NOTICE").isNotEmpty().allSatisfy(text -> assertThat(text).isNotEmptyFile());
         });
+    }
+
+    @Test
+    void theSbomHasTheVersionsThatTheJarsDeclare() throws IOException {
+        for (Map<String, Object> jar : jars()) {
+            List<String> listed = withPacked(jar).map(part -> part.get("name") + "@" + part.get("version")).toList();
+            for (String entry : entries(jar).toList()) {
+                if (entry.endsWith("/pom.properties")) {
+                    assertThat(listed).contains(property(jar, entry, "artifactId") + "@" + property(jar, entry, "version"));
+                } else if (entry.endsWith("/conscrypt.properties")) {
+                    assertThat(listed).contains("boringssl@" + property(jar, entry, "org.conscrypt.boringssl.version"));
+                }
+            }
+        }
+    }
+
+    @Test
+    void everyNativeLibraryHasAVersion() throws IOException {
+        assertThat(jars().stream().flatMap(ArchiveContentIT::withPacked).filter(part -> location(part).matches(".*!.*/lib[^/]+")))
+                .isNotEmpty().allSatisfy(library -> assertThat(library).containsKey("version"));
+    }
+
+    @Test
+    void everyLicenceTextHasAnOrigin() throws IOException {
+        Path origins = home.resolve("licenses/origins.txt");
+        try (Stream<Path> files = Files.list(origins.getParent())) {
+            assertThat(files.filter(file -> Files.isRegularFile(file) && !file.equals(origins))).isNotEmpty()
+                    .allSatisfy(text -> assertThat(origins).content().contains("\n" + text.getFileName() + " "));
+        }
+    }
+
+    @Test
+    void theNoticeCreditsProgramsFromOtherImages() throws IOException {
+        String dockerfile = Files.readString(home.resolve("conf/Dockerfile"));
+        assertThat(Pattern.compile("COPY --from=(\\S+) (\\S+)").matcher(dockerfile).results()).isNotEmpty()
+                .allSatisfy(copy -> assertThat(home.resolve("NOTICE")).content().contains(copy.group(1), copy.group(2)));
+    }
+
+    private String property(Map<String, Object> jar, String entry, String key) throws IOException {
+        try (ZipFile zip = new ZipFile(home.resolve(location(jar)).toFile())) {
+            Properties properties = new Properties();
+            properties.load(zip.getInputStream(zip.getEntry(entry)));
+            return properties.getProperty(key);
+        }
     }
 
     private List<Map<String, Object>> jars() throws IOException {
