@@ -48,6 +48,7 @@ public final class GoTime {
 
     /**
      * Reads a time: {@code 2006-01-02T15:04:05}, an optional fraction (digits after the ninth are dropped), {@code Z} or an offset.
+     * If the offset moves the time out of the years 0 to 9999, the result is the nearest time that {@link #format} can write.
      *
      * @throws IllegalArgumentException names the text and what is expected
      */
@@ -68,7 +69,8 @@ public final class GoTime {
                 }
                 nanos = nanos(text, from, at);
             }
-            return t.plusNanos(nanos).toInstant(ZoneOffset.UTC).minusSeconds(offset(text, at));
+            Instant time = t.plusNanos(nanos).toInstant(ZoneOffset.UTC).minusSeconds(offset(text, at));
+            return time.isAfter(MAX) ? MAX : time.isBefore(MIN) ? MIN : time;
         } catch (DateTimeException | IllegalArgumentException e) {
             throw new IllegalArgumentException("invalid time: " + Quote.of(text) + ", expected RFC 3339 such as 2006-01-02T15:04:05Z");
         }

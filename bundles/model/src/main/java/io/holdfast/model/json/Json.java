@@ -42,6 +42,7 @@ public final class Json {
     /**
      * For all JSON that goes out: escapes as Go does, and writes nothing between two documents, so that the caller ends each
      * with {@code writeRaw('\n')}. Safe for many threads; its buffers are held by no thread.
+     * Read foreign JSON with {@link #parse(byte[], Reader)}: this factory keeps the keys that its parsers have read.
      */
     public static final JsonFactory FACTORY = new JsonFactoryBuilder()
             .characterEscapes(new GoEscapes())
@@ -54,6 +55,11 @@ public final class Json {
             .build();
 
     private Json() {
+    }
+
+    /** A factory for one document. A shared factory keeps the keys that its parsers have read, so foreign keys would fill the heap. */
+    static JsonFactory parserFactory() {
+        return FACTORY.copy();
     }
 
     /** Writes something into a generator. */
@@ -223,7 +229,7 @@ public final class Json {
      * @throws IllegalArgumentException when it is not JSON, not such a value, or has more after it
      */
     public static <T> T parse(byte[] json, Reader<T> reader) {
-        try (JsonParser p = FACTORY.createParser(json)) {
+        try (JsonParser p = parserFactory().createParser(json)) {
             return only(p, reader);
         } catch (IOException e) {
             throw notJson(e);
@@ -232,7 +238,7 @@ public final class Json {
 
     /** As {@link #parse(byte[], Reader)}, of text. */
     public static <T> T parse(String json, Reader<T> reader) {
-        try (JsonParser p = FACTORY.createParser(json)) {
+        try (JsonParser p = parserFactory().createParser(json)) {
             return only(p, reader);
         } catch (IOException e) {
             throw notJson(e);

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * Bytes that come in any pieces, cut into lines; no more than a line is held. A line that is too long is passed over, and is given as
- * null. Line ends are LF or CRLF.
+ * null. A line ends with LF, after any number of CRs.
  */
 final class Lines {
     private final int most;
@@ -86,7 +86,7 @@ final class Lines {
             begin = 0;
             limit = heldBytes;
         }
-        if (line != null && limit > begin && line[limit - 1] == '\r') {
+        while (line != null && limit > begin && line[limit - 1] == '\r') {
             limit--;
         }
         heldBytes = 0;

@@ -228,18 +228,18 @@ public final class PinsetText {
         openBytes += length;
     }
 
-    /** The open object does not end: each of its lines is a record of its own. */
+    /** The open object does not end: each of its lines is a record of its own, unless it is blank. */
     private void giveLines(Taker taker) {
         long number = openNumber;
-        int from = 0;
-        for (int at = 0; at < openBytes; at++) {
-            if (open[at] == '\n') {
-                taker.take(number++, open, from, at - from);
-                from = at + 1;
+        for (int at = 0; at < openBytes; at++, number++) {
+            int from = at;
+            boolean blank = true;
+            for (; at < openBytes && open[at] != '\n'; at++) {
+                blank &= isBlank(open[at]);
             }
-        }
-        if (openBytes > from) {
-            taker.take(number, open, from, openBytes - from);
+            if (!blank) {
+                taker.take(number, open, from, at - from);
+            }
         }
         openBytes = 0;
     }
@@ -252,14 +252,14 @@ public final class PinsetText {
      * @throws IllegalArgumentException says what was found and what is expected
      */
     public static @Nullable Pin pin(byte[] bytes, int from, int length) {
-        if (bytes[from] == '{') {
+        if (length > 0 && bytes[from] == '{') {
             Pin pin = read(bytes, from, length, Json::readPinLine);
             if (pin.cid() == null) {
                 throw new IllegalArgumentException("cid: found nothing, expected a cid");
             }
             return pin;
         }
-        if (bytes[from] == '"') {
+        if (length > 0 && bytes[from] == '"') {
             return Pin.of(cid(bytes, from, length), PinOptions.DEFAULT);
         }
         String[] words = new String(bytes, from, length, StandardCharsets.UTF_8).strip().split("\\s+", 3);
@@ -276,7 +276,7 @@ public final class PinsetText {
 
     /** The CID of a record: as it is, as a JSON text, or as {@code cid} of an object. Throws as {@link #pin}. */
     public static Cid cid(byte[] bytes, int from, int length) {
-        Cid cid = bytes[from] == '{' || bytes[from] == '"' ? read(bytes, from, length, PinsetText::cidOf)
+        Cid cid = length > 0 && (bytes[from] == '{' || bytes[from] == '"') ? read(bytes, from, length, PinsetText::cidOf)
                 : Cid.parse(new String(bytes, from, length, StandardCharsets.UTF_8).strip().split("\\s+", 2)[0]);
         if (cid == null) {
             throw new IllegalArgumentException("cid: found nothing, expected a cid");
@@ -289,7 +289,7 @@ public final class PinsetText {
     }
 
     private static <T extends @Nullable Object> T read(byte[] bytes, int from, int length, Json.Reader<T> reader) {
-        try (JsonParser in = Json.FACTORY.createParser(bytes, from, length)) {
+        try (JsonParser in = Json.parserFactory().createParser(bytes, from, length)) {
             T value = reader.read(in);
             if (in.nextToken() != null) {
                 throw new IllegalArgumentException("invalid JSON: more after the end of the value");

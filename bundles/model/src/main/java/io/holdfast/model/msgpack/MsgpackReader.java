@@ -18,10 +18,15 @@ public final class MsgpackReader {
     private static final long LAST_SECOND = 253402300799L;
     /** 0000-01-01T00:00:00Z. */
     private static final long FIRST_SECOND = -62167219200L;
+    /** More entries than the metadata of the largest pin has. */
+    private static final int FREE_ENTRIES = 1 << 18;
+    /** Longer lists hold CIDs or peer IDs, which have more bytes than this. */
+    private static final int BYTES_PER_ENTRY = 16;
 
     private final byte[] bytes;
     private final int end;
     private int at;
+    private int entriesLeft;
 
     public MsgpackReader(byte[] bytes) {
         this(bytes, 0, bytes.length);
@@ -32,6 +37,7 @@ public final class MsgpackReader {
         this.bytes = bytes;
         this.at = from;
         this.end = from + length;
+        this.entriesLeft = FREE_ENTRIES + length / BYTES_PER_ENTRY;
     }
 
     public int remaining() {
@@ -195,6 +201,15 @@ public final class MsgpackReader {
     /** Begins a map. @return how many keys and values follow */
     public int map() {
         return count(0x80, 0xde, 2, "a map");
+    }
+
+    /** Counts entries that the caller will keep, and returns their number. An entry of one byte can take 60 bytes of heap. */
+    int reserve(int entries) {
+        if (entries > entriesLeft) {
+            throw malformed(entries + " entries", "at most " + entriesLeft + " more in a value of this size");
+        }
+        entriesLeft -= entries;
+        return entries;
     }
 
     private int count(int fix, int code16, int each, String expected) {

@@ -82,7 +82,7 @@ final class Scalars {
             out.list(l.size());
             l.forEach(v -> entry.write(out, v));
         }, in -> {
-            int n = in.list();
+            int n = in.reserve(in.list());
             List<T> l = new ArrayList<>(Math.min(n, ROOM));
             for (int i = 0; i < n; i++) {
                 l.add(present(entry.read(in)));
@@ -105,7 +105,7 @@ final class Scalars {
             });
         }, in -> {
             Map<K, T> m = new LinkedHashMap<>();
-            for (int n = in.map(); n > 0; n--) {
+            for (int n = in.reserve(in.map()); n > 0; n--) {
                 m.put(present(key.read(in)), present(value.read(in)));
             }
             return m;

@@ -89,6 +89,41 @@ class PinsetTextTest {
     }
 
     @Test
+    void aBlankLineInABrokenRecordIsNoRecord() {
+        assertCut("{\"a\":1\n\n \t\nx\n\n{\"a\":2}", "1:{\"a\":1", "4:x", "6:{\"a\":2}");
+    }
+
+    @Test
+    void aHandOverDoesNotChangeLineEnds() {
+        assertCut("{\r\r\r\n\"a\":1\r\r\n}", "1:{|\"a\":1|}");
+    }
+
+    @Test
+    void refusesAnEmptyRecord() {
+        assertThatThrownBy(() -> pin("")).hasMessageStartingWith("invalid cid");
+        assertThatThrownBy(() -> PinsetText.cid(new byte[0], 0, 0)).hasMessageStartingWith("invalid cid");
+    }
+
+    @Test
+    void aTimeAtEitherEndOfTheCalendarCanBeWrittenAgain() {
+        Pin pin = pin("{\"cid\":\"" + A + "\",\"expire_at\":\"9999-12-31T23:59:59-05:00\",\"timestamp\":\"0000-01-01T00:00:00+01:00\"}");
+        assertThat(Json.toText(pin)).contains("9999-12-31T23:59:59.999999999Z", "0000-01-01T00:00:00Z");
+    }
+
+    @Test
+    void keepsNoKeyOfAnEarlierDocument() {
+        String json = "{\"cid\":\"" + A + "\",\"metadata\":{\"foreign\":\"\"}}";
+        byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
+        assertThat(firstKey(pin(json))).isNotSameAs(firstKey(pin(json)));
+        assertThat(firstKey(Json.parse(json, Json::readPin))).isNotSameAs(firstKey(Json.parse(json, Json::readPin)));
+        assertThat(firstKey(Json.parse(bytes, Json::readPin))).isNotSameAs(firstKey(Json.parse(bytes, Json::readPin)));
+    }
+
+    private static String firstKey(Pin pin) {
+        return pin.options().metadata().keySet().iterator().next();
+    }
+
+    @Test
     void readsAPin() {
         assertThat(pin("{\"cid\":\"" + A + "\",\"name\":\"one\",\"max_depth\":0}").maxDepth()).isZero();
         assertThat(pin("\"" + A + "\"").cid().toString()).isEqualTo(A);
