@@ -19,6 +19,10 @@ public final class MessageDecoder {
     private static final int VARINT = WireFormat.WIRETYPE_VARINT;
     /** Of the numbers before a block: version, codec, hash function, length of the digest. */
     private static final int PREFIX_NUMBERS = 4;
+    /** The sender chooses the length of a digest, and BLAKE3 makes any length. Source: boxo, verifcid. */
+    private static final int MAX_DIGEST = 128;
+    /** Wants, blocks and presences together. A real entry has more than 32 bytes; one of 8 bytes can take 180 bytes of heap. */
+    private static final int MAX_ENTRIES = Message.MAX_BYTES / 32;
 
     private final byte[] bytes;
     private final CodedInputStream in;
@@ -55,6 +59,9 @@ public final class MessageDecoder {
     private void fields(Field field) throws IOException {
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             field.read(tag);
+            if (wants.size() + blocks.size() + presences.size() > MAX_ENTRIES) {
+                throw new IOException("found entry " + (MAX_ENTRIES + 1) + " of a message, expected at most " + MAX_ENTRIES);
+            }
         }
     }
 
@@ -149,7 +156,10 @@ public final class MessageDecoder {
         in.popLimit(limit);
     }
 
-    private static Cid cid(int[] prefix, ByteBuffer data) {
+    private static Cid cid(int[] prefix, ByteBuffer data) throws IOException {
+        if (prefix[3] > MAX_DIGEST) {
+            throw new IOException("found a digest of " + prefix[3] + " bytes, expected at most " + MAX_DIGEST);
+        }
         Multihash hash = Multihash.hash(prefix[2], prefix[3], data);
         return prefix[0] == 0 ? Cid.ofBytes(hash.toBytes()) : Cid.v1(prefix[1], hash);
     }
