@@ -82,8 +82,8 @@ public final class CarReader {
      * @throws IllegalArgumentException when it should go on
      */
     public void end() {
-        boolean isWhole = end == Long.MAX_VALUE ? part == Part.BLOCK && inLength && shift == 0 : position == end;
-        if (!isWhole) {
+        boolean isBetweenBlocks = part == Part.BLOCK && inLength && shift == 0;
+        if (!isBetweenBlocks || (end != Long.MAX_VALUE && position < end)) {
             throw malformed("it ends too early");
         }
     }
@@ -156,7 +156,7 @@ public final class CarReader {
         ByteBuffer bounds = ByteBuffer.wrap(buffer).order(ByteOrder.LITTLE_ENDIAN);
         long begin = bounds.getLong(BOUNDS_BEGIN);
         long size = bounds.getLong(BOUNDS_BEGIN + Long.BYTES);
-        if (begin < position || size <= 0 || begin + size < begin) {
+        if (begin < position || size <= 0 || size >= Long.MAX_VALUE - begin) {
             throw malformed("found an inner file of " + size + " bytes at byte " + begin + ", expected some after byte " + position);
         }
         skip = begin - position;
@@ -170,6 +170,9 @@ public final class CarReader {
             cid = Cid.ofPrefix(Arrays.copyOf(buffer, Math.min(filled, MAX_SECTION - MAX_BLOCK)), 0);
         } catch (IllegalArgumentException e) {
             throw malformed(String.valueOf(e.getMessage()));
+        }
+        if (filled - cid.size() > MAX_BLOCK) {
+            throw malformed("found a block of " + (filled - cid.size()) + " bytes, expected at most " + MAX_BLOCK);
         }
         receiver.block(cid, Arrays.copyOfRange(buffer, cid.size(), filled));
     }
