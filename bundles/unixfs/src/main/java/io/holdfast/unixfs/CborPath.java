@@ -38,7 +38,10 @@ final class CborPath {
     private static boolean key(CborLinks in, long pairs, String name) {
         byte[] wanted = name.getBytes(StandardCharsets.UTF_8);
         for (long i = 0; i < pairs; i++) {
-            if (in.peek() >> 5 == TEXT && in.text().equals(ByteBuffer.wrap(wanted))) {
+            if (in.peek() >> 5 != TEXT) {
+                // No name matches a key of another type.
+                in.value();
+            } else if (in.text().equals(ByteBuffer.wrap(wanted))) {
                 return true;
             }
             in.value();

@@ -24,8 +24,12 @@ public final class UnixFs {
         }
     }
 
-    /** The bytes of a whole DAG, as its root block states them; empty for codecs whose links carry no sizes. */
+    /** The bytes of a whole DAG, as its root block states them; empty if its links carry no sizes, or impossible ones. */
     public static OptionalLong dagSize(Cid root, ByteBuffer block) {
+        return statedSize(root, block).stream().filter(size -> size >= block.remaining()).findAny();
+    }
+
+    private static OptionalLong statedSize(Cid root, ByteBuffer block) {
         if (root.codec() == Cid.DAG_PB) {
             return OptionalLong.of(block.remaining() + DagPb.read(block.duplicate()).links().stream().mapToLong(DagPb.Link::size).sum());
         }
