@@ -1,6 +1,8 @@
 package io.holdfast.api.engine.add;
 
 import io.holdfast.api.engine.Query;
+import io.holdfast.model.ClusterException;
+import java.time.DateTimeException;
 import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -24,11 +26,23 @@ public record EntryAbout(int mode, @Nullable Instant modified) {
         if (at < 0) {
             return NOTHING;
         }
-        Query said = Query.parse(name.substring(at + 1));
+        Query said;
+        try {
+            said = Query.parse(name.substring(at + 1));
+        } catch (ClusterException.Invalid e) {
+            throw new IllegalArgumentException("the name of a part cannot be read: " + e.getMessage(), e);
+        }
         String seconds = said.get("mtime");
-        return new EntryAbout(mode(said.get("mode")),
-                seconds.isEmpty() ? null
-                        : Instant.ofEpochSecond(number("mtime", seconds, 10), number("mtime-nsecs", said.get("mtime-nsecs"), 10)));
+        return new EntryAbout(mode(said.get("mode")), seconds.isEmpty() ? null : time(seconds, said.get("mtime-nsecs")));
+    }
+
+    private static Instant time(String seconds, String nanos) {
+        try {
+            return Instant.ofEpochSecond(number("mtime", seconds, 10), number("mtime-nsecs", nanos, 10));
+        } catch (DateTimeException | ArithmeticException e) {
+            throw new IllegalArgumentException("a part has the mtime '" + seconds + "' and the mtime-nsecs '" + nanos + "', expected "
+                    + Instant.MIN.getEpochSecond() + " to " + Instant.MAX.getEpochSecond() + " seconds in all", e);
+        }
     }
 
     private static int mode(String text) {
