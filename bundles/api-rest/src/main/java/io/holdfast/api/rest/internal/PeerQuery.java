@@ -9,15 +9,14 @@ import java.io.IOException;
 
 /** Which peer is meant. Source: IPFS Cluster 1.1.6, api/rest/restapi.go ({@code peerAddHandler}). */
 final class PeerQuery {
-    private static final JsonFactory JSON = new JsonFactory();
-
     private PeerQuery() {
     }
 
     /** From {@code {"peer_id":"…"}}; other keys are ignored. */
     static PeerId parse(byte[] body) {
         String text = "";
-        try (JsonParser in = JSON.createParser(body)) {
+        // A shared factory would keep the keys of all documents.
+        try (JsonParser in = new JsonFactory().createParser(body)) {
             if (in.nextToken() != JsonToken.START_OBJECT) {
                 throw undecodable();
             }

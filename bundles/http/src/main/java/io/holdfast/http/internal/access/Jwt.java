@@ -21,7 +21,6 @@ final class Jwt {
     /** As an expiry. */
     static final long NEVER = Long.MAX_VALUE;
     private static final Base64.Encoder ENCODER = Base64.getUrlEncoder().withoutPadding();
-    private static final JsonFactory JSON = new JsonFactory();
 
     private Jwt() {}
 
@@ -101,7 +100,8 @@ final class Jwt {
     /** The texts and numbers of a flat JSON object; what is nested is passed over. */
     private static Map<String, Object> claims(String encoded) throws IOException {
         Map<String, Object> claims = new HashMap<>();
-        try (JsonParser p = JSON.createParser(Base64.getUrlDecoder().decode(encoded))) {
+        // A shared factory would keep the keys of all documents.
+        try (JsonParser p = new JsonFactory().createParser(Base64.getUrlDecoder().decode(encoded))) {
             if (p.nextToken() != JsonToken.START_OBJECT) {
                 throw new IllegalArgumentException("not an object");
             }

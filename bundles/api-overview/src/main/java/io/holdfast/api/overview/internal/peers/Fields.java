@@ -87,7 +87,8 @@ public final class Fields {
 
     /** @throws IllegalArgumentException if the text is no JSON object */
     public static Fields parse(String json) {
-        try (JsonParser in = Json.FACTORY.createParser(json)) {
+        // A shared factory would keep the keys of all documents.
+        try (JsonParser in = Json.FACTORY.copy().createParser(json)) {
             if (in.nextToken() == JsonToken.START_OBJECT) {
                 return readObject(in);
             }

@@ -24,7 +24,6 @@ public final class ContentTypes {
     public static final String UNKNOWN = "application/octet-stream";
 
     private static final String TEXT = "text/plain; charset=utf-8";
-    private static final JsonFactory JSON = new JsonFactory();
     private static final int CUT = 8;
     private static final Map<String, String> BY_EXTENSION = Map.ofEntries(
             Map.entry("html", "text/html"), Map.entry("htm", "text/html"), Map.entry("xhtml", "application/xhtml+xml"),
@@ -107,7 +106,8 @@ public final class ContentTypes {
     }
 
     private static boolean isJson(String bytes, boolean whole) {
-        try (JsonParser parser = JSON.createParser(bytes)) {
+        // A shared factory would keep the keys of all documents.
+        try (JsonParser parser = new JsonFactory().createParser(bytes)) {
             while (parser.nextToken() != null) {
                 // only whether it can be read matters
             }
