@@ -19,6 +19,7 @@
     <module>cluster</module>
     <module>benchmarks</module>
     <module>chaos</module>
+    <module>fuzz</module>
   </modules>
 
   <properties>
