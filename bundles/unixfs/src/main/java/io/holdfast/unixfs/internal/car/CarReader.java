@@ -130,7 +130,10 @@ public final class CarReader {
     private void section() {
         switch (part) {
             case HEADER, INNER_HEADER -> {
-                if (part == Part.HEADER && Arrays.equals(buffer, 0, filled, VERSION_2, 0, VERSION_2.length)) {
+                if (Arrays.equals(buffer, 0, filled, VERSION_2, 0, VERSION_2.length)) {
+                    if (part == Part.INNER_HEADER) {
+                        throw malformed("found an inner file of version 2, expected version 1");
+                    }
                     collect(Part.BOUNDS, BOUNDS);
                 } else {
                     next(Part.BLOCK);

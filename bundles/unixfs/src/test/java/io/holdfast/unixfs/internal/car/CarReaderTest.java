@@ -54,6 +54,11 @@ class CarReaderTest {
     }
 
     @Test
+    void refusesAnInnerFileOfVersion2() {
+        assertThatThrownBy(() -> read(version2(11), version2(2))).hasMessageContaining("version 2, expected version 1");
+    }
+
+    @Test
     void aShortCidLeavesNoRoomForALargerBlock() {
         assertThat(read(hex(HEADER + "84808002" + CID), new byte[CarReader.MAX_BLOCK])).containsExactly(1, CarReader.MAX_BLOCK);
         assertThatThrownBy(() -> read(hex(HEADER + "85808002" + CID), new byte[CarReader.MAX_BLOCK + 1]))
