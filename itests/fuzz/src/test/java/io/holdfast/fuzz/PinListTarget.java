@@ -7,6 +7,7 @@ import static io.holdfast.fuzz.Checks.unlessRefused;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.holdfast.model.Cid;
+import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinProto;
 import io.holdfast.model.json.Json;
@@ -14,7 +15,9 @@ import io.holdfast.model.json.PinsetText;
 import io.holdfast.model.msgpack.Msgpack;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A pin list has the same records for any split, and after a hand-over to a new reader. Each pin can be stored, sent and listed. */
@@ -57,12 +60,21 @@ final class PinListTarget implements FuzzTarget {
     }
 
     static void checkEncodings(Pin pin) {
-        requireEqual(Json.toText(Json.parse(Json.toBytes(pin), Json::readPin)), Json.toText(pin));
+        String json = Json.toText(pin);
+        if (hasReadablePeerIds(pin)) {
+            requireEqual(Json.toText(Json.parse(json, Json::readPin)), json);
+        }
         requireEqual(Msgpack.PIN.decode(Msgpack.PIN.encode(pin)), pin);
         // The stored form drops some fields, so only the second round trip is exact.
         Pin stored = PinProto.decode(PinProto.encode(pin), null);
         requireEqual(stored.cid(), pin.cid());
         requireEqual(PinProto.decode(PinProto.encode(stored), null), stored);
+    }
+
+    /** As in Go, a peer ID with an unusual hash function has a text that cannot be parsed. */
+    private static boolean hasReadablePeerIds(Pin pin) {
+        return Stream.of(pin.allocations(), pin.options().userAllocations()).filter(Objects::nonNull).flatMap(List::stream)
+                .map(PeerId::toString).allMatch(text -> text.startsWith("1") || text.startsWith("Qm"));
     }
 
     private static List<PinRecord> records(List<byte[]> pieces, boolean handOver) {
