@@ -50,14 +50,15 @@
     <gogo.jline.version>1.1.8</gogo.jline.version>
     <gogo.shell.version>1.1.4</gogo.shell.version>
     <jline.version>3.13.2</jline.version>
-    <jackson.version>2.23.0</jackson.version>
-    <jetty.version>12.1.15</jetty.version>
+    <jackson.version>2.23.1</jackson.version>
+    <jetty.version>12.1.16</jetty.version>
+    <jspecify.version>1.0.0</jspecify.version>
     <protobuf.version>4.36.2</protobuf.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <mvstore.version>2.4.240</mvstore.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.8</logback.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <logback.version>1.6.10</logback.version>
+    <netty.version>4.2.22.Final</netty.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <conscrypt.version>2.9.0</conscrypt.version>
     <jgroups.version>5.5.7.Final</jgroups.version>

@@ -56,7 +56,6 @@
   <properties>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <jspecify.version>1.0.0</jspecify.version>
     <!-- Packages older than the null checks, parted by commas. There, NullAway reads only the classes marked @NullMarked. -->
     <nullness.unmarked><!--
       -->io.holdfast.api.engine,io.holdfast.api.rest,io.holdfast.cluster,io.holdfast.config,io.holdfast.consensus.local,io.holdfast.consensus.raft,<!--

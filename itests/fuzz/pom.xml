@@ -15,7 +15,7 @@
     <dependency><groupId>io.holdfast</groupId><artifactId>unixfs</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>api-engine</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>bitswap</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.0</version><scope>test</scope></dependency>
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -20,7 +20,7 @@
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.metatype.annotations</artifactId><version>1.4.1</version><scope>provided</scope></dependency>
     <!-- includes JUnit and AssertJ -->
     <dependency><groupId>io.holdfast</groupId><artifactId>testkit</artifactId><version>${holdfast.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.8</version><scope>test</scope></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.10</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>
