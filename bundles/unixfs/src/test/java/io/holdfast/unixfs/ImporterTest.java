@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -134,6 +135,7 @@ class ImporterTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 10_000})
+    @Tag("slow")
     void makesTheSameRootInAnyOrder(int directories) {
         List<String> paths = new ArrayList<>();
         for (int i = 0; i < directories; i++) {
@@ -183,6 +185,7 @@ class ImporterTest {
 
     /** 40,000 entries take some 9 MB: most have to be on disk meanwhile, in some 140 sorted runs. */
     @Test
+    @Tag("slow")
     void writesALargeDirectoryAFewBlocksAtATime() throws IOException {
         int[] blocks = {0};
         Importer importer = new Importer(new ImportOptions("", 1, true, true, false), (c, b) -> blocks[0]++, lines);

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many adds at once into a daemon that is slower than they are. */
@@ -42,6 +43,7 @@ class ManyAddsTest {
     private int mostBlocks;
 
     @Test
+    @Tag("slow")
     void waitForEachOther() {
         addMuch(AddOptions.of(AddParams.DEFAULT), 300);
         assertThat(most).isBetween(8L << 20, MOST);

@@ -144,6 +144,7 @@ public abstract class ApiContract {
     }
 
     @Test
+    @Tag("slow")
     void a_client_that_goes_away_leaves_nothing_behind() throws Exception {
         TestParts parts = new TestParts();
         Counted api = serve(parts);

@@ -30,6 +30,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -276,6 +277,7 @@ public abstract class ConsensusContract {
     }
 
     @Test
+    @Tag("slow")
     void stoppingIsBoundedAndHonest() throws Exception {
         CountDownLatch reached = state.hold();
         CompletionStage<Void> running = consensus.pin(pin(1));

@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What every {@link BlockExchange} must do, between three peers. */
@@ -173,6 +174,7 @@ public abstract class BlockExchangeContract {
     }
 
     @Test
+    @Tag("slow")
     void goesOnWithAnotherMemberWhenOneStops() {
         List<Cid> all = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
@@ -199,6 +201,7 @@ public abstract class BlockExchangeContract {
     }
 
     @Test
+    @Tag("slow")
     void aSlowReceiverSlowsDownTheSenders() {
         int size = 1 << 20;
         List<Cid> all = IntStream.range(0, 40).mapToObj(i -> blocks.get(1).put(i, size)).toList();

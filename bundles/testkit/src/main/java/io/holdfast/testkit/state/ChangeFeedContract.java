@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -123,6 +124,7 @@ public abstract class ChangeFeedContract {
     }
 
     @Test
+    @Tag("slow")
     void saysThatTheOldestWereDropped() {
         ChangeCursor begin = last(state);
         ChangeCursor before = begin;

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StreamAnswerTest {
@@ -56,6 +57,7 @@ class StreamAnswerTest {
     }
 
     @Test
+    @Tag("slow")
     void many_lines_from_fast_and_slow_feeds() throws Exception {
         try (RestFixture rest = new RestFixture()) {
             for (boolean async : new boolean[] {false, true}) {
@@ -72,6 +74,7 @@ class StreamAnswerTest {
     }
 
     @Test
+    @Tag("slow")
     void a_listing_goes_on_in_the_next_api() throws Exception {
         try (RestFixture rest = new RestFixture()) {
             for (String target : List.of("/allocations", "/allocations?limit=40000")) {

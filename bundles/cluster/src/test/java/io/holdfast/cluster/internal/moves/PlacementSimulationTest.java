@@ -35,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -125,6 +126,7 @@ class PlacementSimulationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"balanced", "spread"})
+    @Tag("slow")
     void theLoadStaysEvenWithFewMoves(String variant) {
         Allocator allocator = variant.equals("balanced") ? new BalancedAllocator(List.of("tag:group", "freespace")) : new SpreadAllocator();
         Leader leader = new Leader();

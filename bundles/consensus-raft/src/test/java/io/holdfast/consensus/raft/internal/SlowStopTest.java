@@ -20,6 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +75,7 @@ class SlowStopTest {
 
     /** Its last change is still being applied when the next raft is to begin in the same folder. */
     @Test
+    @Tag("slow")
     void theNextOneWaitsForTheEndOfTheLast() throws Exception {
         FaultyState state = new FaultyState(new MemoryState());
         TestParts parts = new TestParts().with(State.class, state);

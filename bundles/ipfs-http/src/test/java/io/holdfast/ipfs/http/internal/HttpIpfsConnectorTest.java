@@ -278,6 +278,7 @@ class HttpIpfsConnectorTest {
     }
 
     @Test
+    @Tag("slow")
     void aPinThatIsStuckGetsItsBlocksFromOtherMembers() {
         Map<Cid, byte[]> members = new HashMap<>();
         DagPb.Block leaf = DagPb.leaf("of another member");

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DnsaddrLookupTest {
@@ -95,6 +96,7 @@ class DnsaddrLookupTest {
     }
 
     @Test
+    @Tag("slow")
     void givesUpOnAServerThatDoesNotAnswer() {
         dns.silence();
         assertThatThrownBy(DnsaddrLookupTest::behind).hasMessageContaining("cannot be asked for");

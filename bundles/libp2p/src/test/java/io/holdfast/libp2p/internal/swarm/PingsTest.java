@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PingsTest {
@@ -89,6 +90,7 @@ class PingsTest {
     }
 
     @Test
+    @Tag("slow")
     void whoGetsNoAnswerDoesNotSpoilTheNext() throws Exception {
         answers(s -> streams.get() == 1 ? new CompletableFuture<>() : new Ping().handle(s));
         CompletableFuture<Duration> first = ping(Duration.ofSeconds(3));
