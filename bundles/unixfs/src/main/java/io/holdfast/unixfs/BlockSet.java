@@ -27,7 +27,7 @@ public final class BlockSet implements AutoCloseable {
     private int slotBits = 6;
     private long size;
 
-    /** Begins an empty set. */
+    /** Creates an empty set. */
     public BlockSet(WalkScale scale) {
         this.scale = scale;
         this.table = new ScratchSpace(scale.setBytes, scale.diskReserve);
@@ -43,7 +43,7 @@ public final class BlockSet implements AutoCloseable {
         return isNew;
     }
 
-    /** Returns whether the key was added. */
+    /** Returns whether the set contains the key. */
     public boolean contains(byte[] key) {
         ByteBuffer hash = hash(key);
         return table.getLong(find(hash.getLong() | 1, hash.getLong())) != 0;

@@ -63,7 +63,7 @@ public final class DagWalker implements AutoCloseable {
         }
     }
 
-    /** Begins without a step. */
+    /** Creates a walker with no pending step. */
     public DagWalker(WalkScale scale) {
         this.scale = scale;
         this.pending = new RecordStack(scale.diskReserve);
@@ -105,7 +105,7 @@ public final class DagWalker implements AutoCloseable {
         return !pending.isEmpty();
     }
 
-    /** Records a visit, and returns whether it is the first of an equal step. Expanding only first visits keeps the work linear. */
+    /** Records a visit, and returns false if an equal step was visited before. Expanding only first visits keeps the work linear. */
     public synchronized boolean visit(Step step) {
         return visited.add(step.encode());
     }

@@ -54,7 +54,7 @@ public final class FileReader implements AutoCloseable {
         });
     }
 
-    /** Gives null if the next block itself has no bytes of the range. */
+    /** Returns null if the next block itself has no bytes of the range. */
     private CompletionStage<ByteBuffer> readBlock() {
         Step step = walker.next();
         if (step == null) {

@@ -69,7 +69,7 @@ public final class PathResolver {
         }
     }
 
-    /** Reads one block, and gives null if the path continues. */
+    /** Reads one block, and returns null if the path continues. */
     private CompletionStage<@Nullable Resolved> step() {
         cidBytes += at.size();
         if (cidBytes > MAX_CID_BYTES) {

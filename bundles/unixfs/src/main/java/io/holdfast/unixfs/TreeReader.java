@@ -25,7 +25,7 @@ public final class TreeReader implements AutoCloseable {
     /** Numbers the directories, because different directories may share a shard. The steps of blocks carry it as {@code from}. */
     private long entered;
 
-    /** Begins outside any directory. */
+    /** Creates a reader that has not entered a directory yet. */
     public TreeReader(BlockSource source) {
         this.source = source;
     }

@@ -157,7 +157,7 @@ class DagWalkerTest {
     }
 
     @Test
-    void aClosedWalkDoesNotPassForFinished() {
+    void aClosedWalkDoesNotLookFinished() {
         DagWalker walker = new DagWalker(WalkScale.DAG);
         walker.push(new Step(leaf(0), 0));
         walker.close();

@@ -44,7 +44,7 @@ final class ExportFile implements AutoCloseable {
         return out;
     }
 
-    /** Gives the written pins the target's name. */
+    /** Renames the temporary file to the target. */
     void commit() throws IOException {
         if (out.checkError()) {
             throw new IOException(file + " cannot be written");

@@ -17,7 +17,7 @@ class FuzzSeedsTest {
 
     @ParameterizedTest
     @MethodSource("io.holdfast.fuzz.FuzzTargets#selected")
-    void refusesTheStartOfASeed(String name) throws Exception {
+    void refusesATruncatedSeed(String name) throws Exception {
         FuzzTarget target = FuzzTargets.named(name);
         assertThat(target.check(Arrays.copyOf(target.seeds().get(0), 3))).isFalse();
     }

@@ -21,7 +21,7 @@ public final class ClassArchives {
         this.caches = caches;
     }
 
-    /** One with an archive in it, for all nodes of this JVM; removed at its end. */
+    /** Returns a cache that holds an archive. All nodes of this JVM share it, and it is removed when the JVM exits. */
     public static synchronized ClassArchives made() {
         if (made == null) {
             try {

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.NullMarked;
 
-/** Sends JSON of many parts piece by piece, as fast as the client takes it. */
+/** Streams a JSON document part by part, as fast as the client reads it. */
 @NullMarked
 public final class DocumentAnswer {
     private static final int PIECE = 64 * 1024;
@@ -28,7 +28,7 @@ public final class DocumentAnswer {
     }
 
     /**
-     * Answers 200 with what the parts write to one generator, or 503 if the node is busy.
+     * Answers 200 with the document, or 503 if the node is busy. All parts write to the same generator.
      *
      * @param heldBytes the memory of the values that the parts refer to
      */

@@ -22,7 +22,7 @@ public final class PageAnswer<T> {
     public static final String NEXT = "X-Next-After";
     /** So many lines are about as much as a stream has under way. */
     private static final int SHORT = 1000;
-    /** A short page of large pins ends early, at this much heap. */
+    /** A short page ends early if its pins take this much heap. */
     private static final long MAX_BYTES = 4 << 20;
 
     private final Exchange exchange;
@@ -61,7 +61,7 @@ public final class PageAnswer<T> {
         });
     }
 
-    /** Reads the page, and gives the CID after which the next one begins. */
+    /** Reads the page, and returns the CID after which the next one begins. */
     private CompletionStage<String> collect() {
         while (true) {
             CompletableFuture<String> next = page.next(SHORT + 1).thenApply(this::add).toCompletableFuture();
@@ -71,7 +71,7 @@ public final class PageAnswer<T> {
         }
     }
 
-    /** Gives null until the page is complete. */
+    /** Returns null until the page is complete. */
     private String add(List<T> batch) {
         if (batch.isEmpty()) {
             return next();

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 public final class SmallBody implements ReadListener {
     private static final int MOST = 4 * 1024;
     private static final int FIRST = 1024;
-    /** JSON with many short keys takes so many times its size when it is parsed. */
+    /** Bytes of heap for each byte of parsed JSON, if it has many short keys. */
     private static final int PARSED = 16;
     // what is longer is read on for a while: closing a connection with unread input would reset it, and the answer would be lost
     private static final int READ_ON = 1 << 20;

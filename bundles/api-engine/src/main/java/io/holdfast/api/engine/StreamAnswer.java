@@ -32,7 +32,7 @@ public final class StreamAnswer<T> {
     private static final int BATCH = 512;
     /** What a batch should come to: a client that stops reading holds that much. */
     private static final int BATCH_BYTES = 128 * 1024;
-    /** What a long listing holds. It reserves that before its status is sent, so that a busy node can still answer 503. */
+    /** The memory of a long listing. The listing reserves it before it sends the status, so a busy node can still answer 503. */
     private static final long LONG_LISTING_BYTES = 768 * 1024;
 
     private final Exchange exchange;

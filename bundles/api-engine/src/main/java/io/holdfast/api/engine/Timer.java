@@ -31,7 +31,7 @@ public final class Timer {
         thread.schedule(action, millis, TimeUnit.MILLISECONDS);
     }
 
-    /** Runs the action unless the stage ends first. Then the timer drops the action, with all that it refers to. */
+    /** Runs the action unless the stage ends first. In that case, the timer releases the action and its references. */
     public void unlessDone(CompletionStage<?> stage, long millis, Runnable action) {
         Future<?> waiting = thread.schedule(action, millis, TimeUnit.MILLISECONDS);
         stage.whenComplete((r, e) -> waiting.cancel(false));

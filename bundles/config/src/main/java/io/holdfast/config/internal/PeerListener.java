@@ -20,7 +20,7 @@ record PeerListener(Settings settings) {
         return !Objects.requireNonNullElse(settings.text(Schema.CLUSTER, "secret"), "").isEmpty();
     }
 
-    /** Present if other machines can connect without a secret. */
+    /** Returns a warning if other machines can connect without a secret. */
     Optional<String> warning() {
         List<String> exposed = addresses().stream().map(Object::toString)
                 .filter(address -> address.contains("/tcp/") && !address.contains("/ipcidr/"))

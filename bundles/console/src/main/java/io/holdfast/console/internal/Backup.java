@@ -45,7 +45,7 @@ final class Backup {
 
     /** Writes one. @param folder absent, or empty; its parent is made */
     Checkpoint write(Path folder) throws IOException {
-        // one at a time, or a backup would take the folder of another for a leftover
+        // one at a time, or a backup would mistake another backup's folder for a leftover
         synchronized (Backup.class) {
             Waiting.checkCancelled();
             if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS) && !isEmptyFolder(folder)) {

@@ -20,7 +20,7 @@ final class CallerPaths {
     /**
      * Returns the absolute path for a path or a {@code file:} URI.
      *
-     * @throws CommandException if the word is no path, or if it is relative and the client has not named its folder
+     * @throws CommandException if the word is not a path, or if it is relative and the client has not named its folder
      */
     static Path resolve(CommandSession session, String command, String word) {
         if (word.isEmpty()) {

@@ -128,7 +128,7 @@ final class ContentCommands {
     }
 
     private void entry(Adder adder, Path path, String name, Args args, ProtectedFiles guard) throws IOException {
-        // again, because the tree may have changed
+        // checks again, because the tree may have changed
         guard.checkEntry(path);
         attributes(adder, path, args);
         if (Files.isSymbolicLink(path)) {

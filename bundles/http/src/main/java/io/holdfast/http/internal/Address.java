@@ -46,7 +46,7 @@ record Address(String slot, String text, String host, int port, Tls tls) {
         return port == SOCKET ? this : new Address(slot, text, host, port, tls);
     }
 
-    /** Whether both cannot be open at the same time. May resolve host names. */
+    /** Whether the two addresses conflict: only one of them can be bound. May resolve host names. */
     boolean collidesWith(Address other) {
         if (port == 0 || port != other.port || equals(other)) {
             return false;

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 final class Certificates {
     private static final Logger LOG = LoggerFactory.getLogger(Certificates.class);
 
-    /** One for each listener, also if they share their files. */
+    /** One for each listener, even if listeners share their certificate files. */
     private final List<InUse> inUse = new ArrayList<>();
 
     private static final class InUse {

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who passes while the listeners and their rules change. */
+/** Checks which requests pass while the listeners and their rules change. */
 @Timeout(60)
 class LiveAccessTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -127,7 +127,7 @@ class LiveAccessTest {
     }
 
     @Test
-    void aPortInUseChangesNoListenerAndNoPassword() throws Exception {
+    void aBusyPortLeavesListenersAndPasswordsUnchanged() throws Exception {
         List<Listener> before = front.listeners();
         try (ServerSocket busy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             listen(REST, "/unix" + folder.resolve("rest.sock"), "");

@@ -59,7 +59,7 @@ final class MetricTable {
             }
             return;
         }
-        // a non-member may be about to join, so its metrics are kept; they do not show, and displace no member's
+        // a non-member may be about to join, so its metrics are kept; they stay hidden and never displace a member's
         boolean isMember = said.peer().equals(self) || members.containsKey(said.peer());
         boolean hasRoom = isMember || peers.size() < MOST_PEERS || peers.containsKey(said.peer());
         if (lifetime <= 0 || former.contains(said.peer()) || !hasRoom) {

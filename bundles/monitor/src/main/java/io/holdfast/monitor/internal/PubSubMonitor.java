@@ -235,7 +235,7 @@ public final class PubSubMonitor implements Monitor, RpcEndpoint, ConnectionList
 
     private void publish(Metric metric) {
         metrics.heard(metric);
-        // with crdt, IPFS Cluster takes every publisher for a member and allocates pins to it
+        // with crdt, IPFS Cluster treats every publisher as a member and allocates pins to it
         if (!isAlone()) {
             broadcast(metric);
         }

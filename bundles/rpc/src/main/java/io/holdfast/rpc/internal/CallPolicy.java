@@ -47,7 +47,7 @@ final class CallPolicy {
     }
 
     /**
-     * Limits a non-member to the two calls of a join. It first asks this peer to add this peer, which changes nothing and shows that the
+     * Limits a non-member to the two calls of a join. It first asks this peer to add its own ID, which changes nothing and shows that the
      * cluster takes changes. Then it asks to be added itself.
      */
     CompletionStage<Boolean> allowsArgument(PeerId caller, RpcMethod<?, ?> method, @Nullable Object argument) {

@@ -28,7 +28,7 @@ public interface Api {
     /**
      * Request attribute: a {@code LongConsumer} that reserves memory from the budget that all Apis share. Call it with the total bytes that
      * the request is about to hold; the highest total stays reserved until the request ends. It throws {@code ClusterException.NotReady}
-     * if the budget is used up. A request that may last should call it, if only with 0. Thread-safe; does not block.
+     * if the budget is used up. A long request should always call it, even with 0. Thread-safe; does not block.
      */
     String RESERVE_MEMORY = "holdfast.memory.reserve";
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Three peers of a released version are upgraded one after the other, each over its data folder, while clients pin and unpin through all
- * of them. Both versions lead the other one for a while. The variable {@code HOLDFAST_RELEASED} names the folder with the releases.
+ * of them. Each version is the leader for a while. The variable {@code HOLDFAST_RELEASED} names the folder with the releases.
  */
 @EnabledIfEnvironmentVariable(named = UpgradeIT.RELEASED, matches = ".+",
         disabledReason = "itests/released/install builds the releases")

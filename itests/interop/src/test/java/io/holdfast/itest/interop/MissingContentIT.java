@@ -20,13 +20,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Requests for content that kubo searches in vain end with 504, and local content is served meanwhile. */
+/** Requests for content that kubo cannot find end with 504, and local content is served meanwhile. */
 class MissingContentIT {
     private static final int MISSING = 260;
     private static final Duration BOUND = Duration.ofMinutes(1);
 
     @Test
-    void searchesHoldUpNothingAndEnd(@TempDir Path folder) throws Exception {
+    void searchesTimeOutAndDoNotBlockLocalContent(@TempDir Path folder) throws Exception {
         Path data = Files.createDirectories(folder.resolve("node"));
         try (Kubo kubo = Kubo.online(Files.createDirectories(folder.resolve("kubo")))) {
             configure(data, kubo, "10m");

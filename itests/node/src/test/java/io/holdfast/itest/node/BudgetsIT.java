@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** No crowd of clients ends a node with the default heap, and ordinary loads get no 503. */
+/** A node with the default heap survives a flood of clients, and ordinary loads get no 503. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BudgetsIT {
     private static final Duration BOUND = Duration.ofMinutes(2);
@@ -53,7 +53,7 @@ class BudgetsIT {
     }
 
     @AfterEach
-    void theNodeServesAndTheBudgetsReturn() throws Exception {
+    void theNodeServesAndTheBudgetsAreReleased() throws Exception {
         try {
             assertThat(node.log()).noneMatch(line -> line.contains("OutOfMemory"));
             assertThat(RawHttp.ask(node.rest(), "GET", "/health").status()).isEqualTo(204);

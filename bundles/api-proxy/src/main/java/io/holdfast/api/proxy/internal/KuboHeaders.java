@@ -30,7 +30,7 @@ final class KuboHeaders {
         this.settings = settings;
     }
 
-    /** Completes when the answer has them, and tells whether the daemon allows the request's {@code Origin}. Does not fail. */
+    /** Copies the daemon's headers to the answer, and tells whether the daemon allows the request's {@code Origin}. Does not fail. */
     CompletionStage<Boolean> copyTo(Exchange x) {
         return cors(x).thenCompose(isAllowed -> copied(x).thenApply(headers -> {
             set(x, headers, settings.get().copied());

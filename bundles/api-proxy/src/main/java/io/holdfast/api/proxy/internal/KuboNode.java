@@ -31,7 +31,7 @@ final class KuboNode implements AutoCloseable {
     KuboNode(Supplier<NodeAddress> address) {
         this.address = address;
         HttpClientTransportOverHTTP transport = new HttpClientTransportOverHTTP();
-        // the cache would take 100 kB for each connection
+        // Jetty's header cache would take 100 kB for each connection
         transport.setHeaderCacheSize(0);
         client = new HttpClient(transport);
         QueuedThreadPool threads = new QueuedThreadPool(8, 1);
@@ -86,7 +86,7 @@ final class KuboNode implements AutoCloseable {
     /** A whole, short answer. */
     record Small(int status, HttpFields headers, byte[] body) {}
 
-    /** Asks the daemon something of our own. Cancelling the result ends the request. */
+    /** Sends the proxy's own request to the daemon. Cancelling the result ends the request. */
     CompletableFuture<Small> ask(String method, String target, HttpFields headers) {
         CompletableFuture<Small> answer = new CompletableFuture<>();
         Request request = request(method, target);

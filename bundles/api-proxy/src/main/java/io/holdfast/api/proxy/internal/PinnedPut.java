@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class PinnedPut implements Forwarding.Receiver {
     /** Of the daemon's answer: about ten thousand blocks. */
     private static final int MOST = 1 << 20;
-    /** Each line of the answer becomes a pin under way. */
+    /** Bytes of heap for each byte of the answer: each line becomes a pending pin. */
     private static final long PER_BYTE = 12;
 
     private final Exchange exchange;

@@ -17,16 +17,16 @@ import jakarta.servlet.http.HttpServletResponse;
 record BulkLine(long number, Cid cid, Pin pin, Failure error) {
     /** Metadata and origins of a pin may be long, but not that long. */
     static final int MOST_BYTES = 1 << 20;
-    /** Each key takes far more heap than text, in every request that reads the pin. */
-    static final int MOST_KEYS = 10_000;
+    /** A parsed key takes far more heap than its text, in every request that reads the pin. */
+    static final int MAX_METADATA_KEYS = 10_000;
 
     /** A pin, see {@link PinsetText#pin}; null = one that needs no pin of its own. */
     static BulkLine pin(long number, byte[] bytes, int from, int length) {
         try {
             Pin pin = PinsetText.pin(bytes, from, length);
             int keys = pin == null || pin.options().metadata() == null ? 0 : pin.options().metadata().size();
-            if (keys > MOST_KEYS) {
-                return broken(number, "metadata: found " + keys + " keys, expected at most " + MOST_KEYS);
+            if (keys > MAX_METADATA_KEYS) {
+                return broken(number, "metadata: found " + keys + " keys, expected at most " + MAX_METADATA_KEYS);
             }
             return pin == null ? null : new BulkLine(number, pin.cid(), pin, null);
         } catch (IllegalArgumentException e) {

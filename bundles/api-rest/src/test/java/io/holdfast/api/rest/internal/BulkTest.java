@@ -61,7 +61,7 @@ class BulkTest {
 
     @Test
     void a_pin_with_too_many_metadata_keys_is_refused() throws Exception {
-        String keys = IntStream.range(0, BulkLine.MOST_KEYS).mapToObj(i -> "\"" + i + "\":\"\"").collect(Collectors.joining(","));
+        String keys = IntStream.range(0, BulkLine.MAX_METADATA_KEYS).mapToObj(i -> "\"" + i + "\":\"\"").collect(Collectors.joining(","));
         String open = "{\"cid\":\"" + cid(1) + "\",\"metadata\":{" + keys;
         assertThat(send("POST", "?quiet=true", open + "}}\n" + open + ",\"more\":\"\"}}\n").body())
                 .contains("found 10001 keys, expected at most 10000").endsWith("{\"done\":1,\"failed\":1}\n");

@@ -19,7 +19,7 @@ public final class MessageDecoder {
     private static final int VARINT = WireFormat.WIRETYPE_VARINT;
     /** Of the numbers before a block: version, codec, hash function, length of the digest. */
     private static final int PREFIX_NUMBERS = 4;
-    /** The sender chooses the length of a digest, and BLAKE3 makes any length. Source: boxo, verifcid. */
+    /** The sender chooses the length of a digest, and BLAKE3 can produce any length. Source: boxo, verifcid. */
     private static final int MAX_DIGEST = 128;
     /** Wants, blocks and presences together. A real entry has more than 32 bytes; one of 8 bytes can take 180 bytes of heap. */
     private static final int MAX_ENTRIES = Message.MAX_BYTES / 32;
@@ -60,7 +60,7 @@ public final class MessageDecoder {
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             field.read(tag);
             if (wants.size() + blocks.size() + presences.size() > MAX_ENTRIES) {
-                throw new IOException("found entry " + (MAX_ENTRIES + 1) + " of a message, expected at most " + MAX_ENTRIES);
+                throw new IOException("found at least " + (MAX_ENTRIES + 1) + " entries in a message, expected at most " + MAX_ENTRIES);
             }
         }
     }

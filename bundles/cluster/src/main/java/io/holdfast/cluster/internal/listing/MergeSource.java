@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /** One peer's list in the order of the CIDs, a batch of it at a time. An order that is not kept ends it as a failure does. */
 final class MergeSource {
     private static final int BATCH = 256;
-    /** Many peers share this number of entries. */
+    /** The number of entries that the batches of all peers share. */
     private static final int ALL_BATCHES = 768;
     private static final int MIN_BATCH = 16;
 

@@ -96,7 +96,7 @@ public final class PinsetFeed implements Feed<Pin> {
         }
     }
 
-    /** Gives the bytes that it added. */
+    /** Adds the current pin if it matches, and returns the bytes of heap that this added. */
     private long add(List<Pin> out) {
         Pin pin = pins.pin();
         last = pin.cid();

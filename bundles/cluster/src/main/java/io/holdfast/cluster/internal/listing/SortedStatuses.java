@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Sorts a peer's list by CID and drops entries without one. If memory runs out, the rest follows as it comes. So a peer that lists in
+ * Sorts a peer's list by CID and drops entries without one. If memory runs out, the rest follows unsorted. So a peer that lists in
  * order, as Holdfast does, can list any number of pins. {@link MergeSource} reports a peer that does not.
  */
 @NullMarked

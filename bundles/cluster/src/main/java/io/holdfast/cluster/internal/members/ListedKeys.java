@@ -4,7 +4,7 @@ import io.holdfast.model.PeerRepoGc;
 import io.holdfast.model.RepoGc;
 import org.jspecify.annotations.NullMarked;
 
-/** Chooses the lines that the answer to a garbage collection lists. A collection can remove more blocks than the heap could name. */
+/** Limits the lines in the answer to a garbage collection. The CIDs of all removed blocks may not fit in the heap. */
 @NullMarked
 final class ListedKeys {
     private static final int MAX_KEYS = 100_000;

@@ -34,7 +34,7 @@ import java.util.function.Predicate;
  */
 final class RequestSearch {
     private static final int BATCH = 1024;
-    /** A page of large requests ends early, at this much heap. */
+    /** A page ends early if its requests take this much heap. */
     private static final long PAGE_BYTES = 6 << 20;
     private static final int ALL_STATUSES = RequestStatus.values().length;
 
@@ -204,7 +204,7 @@ final class RequestSearch {
         private final int most;
         private final PriorityQueue<PinRequest> oldestFirst = new PriorityQueue<>(Comparator.comparing(PinRequest::created));
         private long count;
-        /** Older requests than this one would leave a gap in the page. */
+        /** The page takes no request older than this time, because that would leave a gap. */
         private Instant dropped = Instant.MIN;
 
         Newest(int most) {

@@ -25,7 +25,7 @@ class SortedStatusesTest {
     private final List<PinInfo> ordered = unordered.stream().sorted(Comparator.comparing(PinInfo::cid)).toList();
 
     @Test
-    void sortsWhatFitsAndReturnsTheMemory() {
+    void sortsAListThatFitsAndReleasesItsMemory() {
         AtomicLong free = new AtomicLong(8 << 20);
         assertThat(Feeds.toList(new SortedStatuses(Feeds.of(unordered), free))).isCompletedWithValue(ordered);
         assertThat(free).hasValue(8 << 20);

@@ -27,7 +27,7 @@ final class LogLocation {
             return next;
         }
         if (new PeersFile(last).listsSeveral() && !new PeersFile(next).listsSeveral()) {
-            LOG.error("consensus.raft.data_folder: found {}, expected {}, which stays in use: a new log would split this peer off its"
+            LOG.error("consensus.raft.data_folder: found {}, expected {}. Raft keeps its folder: a new log would split this peer off its"
                     + " cluster. To change the folder, stop the node and move the folder", next, last);
             return last;
         }

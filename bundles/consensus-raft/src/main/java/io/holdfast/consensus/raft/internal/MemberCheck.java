@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class MemberCheck {
-    /** Limits the entries that non-members can cause. */
+    /** Limits the log entries that calls from non-members can cause. */
     private static final Executor AFTER_PAUSE = CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS);
     private static final long TIMEOUT_SECONDS = 5;
 

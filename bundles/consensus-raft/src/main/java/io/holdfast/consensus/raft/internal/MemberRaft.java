@@ -127,7 +127,7 @@ abstract class MemberRaft extends SerialRaft {
         return member;
     }
 
-    /** Whether the founders have met. Waits for nothing. */
+    /** Whether the initial members have formed the cluster. Does not block. */
     boolean isFounded() {
         return founded;
     }

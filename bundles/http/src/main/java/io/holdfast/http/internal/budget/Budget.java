@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.NullMarked;
 
-/** A number of bytes that many clients draw on. Thread-safe. */
+/** A memory budget, in bytes, that many clients share. Thread-safe. */
 @NullMarked
 final class Budget {
     private final String name;
@@ -27,7 +27,7 @@ final class Budget {
         return used.get();
     }
 
-    /** Takes bytes, or returns them if negative. Gives the new total, which the caller checks. */
+    /** Reserves bytes, or releases them if the number is negative. Returns the new total, which the caller checks. */
     long add(long bytes) {
         return used.addAndGet(bytes);
     }
@@ -36,7 +36,7 @@ final class Budget {
         refusals.incrementAndGet();
     }
 
-    /** Counts a refusal and gives the error for its client. */
+    /** Counts a refusal and returns the error for its client. */
     ClusterException.NotReady refuse(long wanted) {
         countRefusal();
         return new ClusterException.NotReady("the node is busy: this request needs " + (wanted >> 10) + " KiB, and " + name + " hold "

@@ -32,10 +32,10 @@ public final class ClientBudgets {
     final Budget connections;
     final Budget requests;
     final TransferBudget transfers;
-    /** If file descriptors are scarce, a client costs so much that the budget ends before they do. */
+    /** If file descriptors are scarce, each client is charged more, so the budget runs out before they do. */
     final long minConnectionCost;
     final long minTransferCost;
-    /** The bytes of connections that were cut, and that Jetty has not let go yet. */
+    /** The memory of closed connections that Jetty has not freed yet. */
     final AtomicLong closingBytes = new AtomicLong();
     private final Set<ClientConnection> open = ConcurrentHashMap.newKeySet();
     /** The next connections to close. */
@@ -74,7 +74,7 @@ public final class ClientBudgets {
 
     /** Makes connections that draw on these budgets. */
     public HttpConnectionFactory connectionFactory(HttpConfiguration http) {
-        // the cache would take 100 kB for each connection
+        // Jetty's header cache would take 100 kB for each connection
         http.setHeaderCacheSize(0);
         return new HttpConnectionFactory(http) {
             @Override
@@ -111,7 +111,7 @@ public final class ClientBudgets {
         if (candidates.isEmpty()) {
             List<Candidate> idle = open.stream().map(connection -> new Candidate(connection, connection.idleMillis(), connection.charged()))
                     .filter(candidate -> candidate.bytes > 0).sorted(Comparator.comparingLong(Candidate::waste).reversed()).toList();
-            // an eighth at a time, to sort seldom
+            // an eighth at a time, to sort less often
             candidates.addAll(idle.subList(0, (idle.size() + 7) / 8));
         }
         return candidates.poll();

@@ -63,7 +63,7 @@ final class ClientConnection extends HttpConnection {
         read(0);
     }
 
-    /** Jetty frees a closed connection in a queued task. If much memory waits for that, reading queues behind those tasks. */
+    /** Jetty frees a closed connection in a queued task. If those tasks hold much memory, this read lets them run first. */
     private void read(int delays) {
         if (running == null && delays < MAX_DELAYS && budgets.closingBytes.get() > budgets.connections.capacity() / 4) {
             getExecutor().execute(() -> read(delays + 1));

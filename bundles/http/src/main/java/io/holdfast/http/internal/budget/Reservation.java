@@ -19,7 +19,7 @@ public final class Reservation implements AutoCloseable {
     private static final long MIN_REQUEST_COST = 20 << 10;
     /** Jetty's header and output buffers. */
     private static final long TRANSFER_BUFFERS = 40 << 10;
-    /** A client is stalled if it moves fewer bytes while the node waits for it as long as below. */
+    /** A client is stalled if it transfers fewer bytes than this while the node waits for one of the timeouts below. */
     private static final long PROGRESS_BYTES = 64 << 10;
     private static final long REQUEST_STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long TRANSFER_STALL_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -53,7 +53,7 @@ public final class Reservation implements AutoCloseable {
         return reservation;
     }
 
-    /** Gives the work that answers the request: this one, or a 503 if too many requests run. Health checks always pass. */
+    /** Returns the given work, or work that answers 503 if too many requests are running. Health checks always pass. */
     public Function<Api, CompletionStage<Void>> admit(HttpServletRequest request, HttpServletResponse response,
             Function<Api, CompletionStage<Void>> work) {
         return fits ? work : api -> {

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The memory of downloads, uploads, listings and other requests that last. New large transfers are refused first, then new small ones,
+ * The memory of downloads, uploads, listings and other long requests. New large transfers are refused first, then new small ones,
  * and last those whose answer has begun. No listener gets all of it, so the open gateway cannot starve the REST API. Thread-safe.
  */
 @NullMarked

@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 
 /** What a block must be to come in and to go out. */
 final class BlockRules {
-    /** A link can be as large as a block. Longer CIDs stay out of requests to members and out of messages. */
+    /** A link can be as large as a block. The node neither requests a longer CID from members nor quotes it. */
     static final int MAX_CID = 1024;
 
     private BlockRules() {

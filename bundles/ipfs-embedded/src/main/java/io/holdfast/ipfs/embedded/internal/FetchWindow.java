@@ -109,7 +109,7 @@ final class FetchWindow implements AutoCloseable {
         return bytes.sum();
     }
 
-    /** The steps of a block that has come; none when there is none. */
+    /** Returns the steps that waited for a fetched block; empty if no block has arrived. */
     List<Step> poll() {
         Multihash hash = arrived.poll();
         List<Step> came = hash == null ? null : awaited.remove(hash);

@@ -90,7 +90,7 @@ public final class OperationTracker {
         return table.troubledAfter(after, max);
     }
 
-    /** The room that waiting and running operations take: those that pin, or the others. A large pin counts as several operations. */
+    /** Counts the waiting and running operations: either those that pin, or the others. A large pin counts as several operations. */
     public int active(boolean pinning) {
         synchronized (lock) {
             return pinning ? pins : others;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A zero-filled array of bytes without an end. A direct-mapped cache holds its pages, and the first eviction opens a scratch file.
+ * An unbounded, zero-filled array of bytes. A direct-mapped cache holds its pages, and the first eviction opens a scratch file.
  * For one thread at a time. After an {@link UncheckedIOException}, the caller must close it.
  */
 @NullMarked

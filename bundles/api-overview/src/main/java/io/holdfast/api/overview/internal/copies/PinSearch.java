@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public record PinSearch(PinFilter pins, String status, @Nullable PeerId peer, @Nullable Cid after, int limit) {
     /** A page ends after so many pins were examined, even if it is not full. */
     static final int MAX_EXAMINED = 200_000;
-    /** It also ends when its names have so many characters. */
+    /** A page also ends when its pin names have this many characters in total. */
     private static final int MAX_NAME_CHARS = 1 << 20;
 
     private static final List<String> STATUSES =

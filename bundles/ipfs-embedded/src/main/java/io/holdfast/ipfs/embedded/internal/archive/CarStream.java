@@ -78,7 +78,7 @@ public final class CarStream implements ByteStream, AutoCloseable {
         });
     }
 
-    /** The source fails once the client has left. A long run without output therefore reads from it now and then. */
+    /** The source fails once the client has left. To notice that, a long run without output reads from it periodically. */
     private CompletionStage<@Nullable ByteBuffer> skip() {
         return ++skipped % SKIPS_PER_PROBE == 0 ? source.get(EMPTY_BLOCK).thenApply(block -> NOTHING)
                 : CompletableFuture.completedFuture(NOTHING);

@@ -50,7 +50,7 @@ final class BlockSearches implements GatewayContent {
 
     private CompletionStage<ByteBuffer> search(Cid cid, CompletableFuture<ByteBuffer> result) {
         if (!places.tryAcquire()) {
-            throw new ClusterException.NotReady("block " + cid + " is not on this node, which already searches for " + maxSearches
+            throw new ClusterException.NotReady("block " + cid + " is not on this node, which is already searching for " + maxSearches
                     + " others. Try again", Duration.ofSeconds(5));
         }
         result.whenComplete((block, e) -> places.release());

@@ -35,9 +35,9 @@ public final class Gateway {
     private static final String RESPONSE_HEADERS =
             "Content-Length, Content-Range, X-Chunked-Output, X-Ipfs-Path, X-Ipfs-Roots, X-Stream-Output";
 
-    /** Fewer than the kubo connector's look-ups, which also resolve the paths of pins. */
+    /** Below the kubo connector's limit on look-ups, because pins need look-ups to resolve their paths. */
     private static final int MAX_SEARCHES = 384;
-    /** Reading ahead speeds up a few downloads. Many keep the daemon busy without it. */
+    /** Read-ahead helps only while few downloads run. Many downloads keep the daemon busy without it. */
     private static final int MAX_READING_AHEAD = 8;
 
     private final Semaphore readAheadPermits = new Semaphore(MAX_READING_AHEAD);

@@ -34,13 +34,13 @@ public final class DownloadMemory {
         this.readAheadPermits = readAheadPermits;
     }
 
-    /** Reserves what is known so far. */
+    /** Reserves the memory that the answer is known to need so far. */
     public synchronized void reserve() {
         budget.accept(walk + largestPiece + (readsAhead ? READ_AHEAD : 0));
     }
 
     /**
-     * Reserves what such content usually needs. The result reserves more if a larger piece comes.
+     * Reserves the usual amount for this kind of content. The result reserves more if a larger piece comes.
      *
      * @param length -1 for an archive or a directory
      */
@@ -74,7 +74,7 @@ public final class DownloadMemory {
         return readsAhead;
     }
 
-    /** Returns the permit to read ahead, if this download has one. */
+    /** Releases the read-ahead permit, if this download has one. */
     public synchronized void endReadAhead() {
         isReadAheadDecided = true;
         if (readsAhead) {

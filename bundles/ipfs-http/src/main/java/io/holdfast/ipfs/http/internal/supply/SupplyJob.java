@@ -30,13 +30,13 @@ final class SupplyJob {
     private final Executor thread;
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     private final DagWalker walker = new DagWalker(WalkScale.DAG);
-    // on the one thread only
+    // used only on the thread of the walk
     private int underWay;
     private long done;
 
     /**
      * @param running is told of the progress
-     * @param thread  on which the walk goes on; nothing here blocks it
+     * @param thread  runs the walk; nothing here blocks it
      */
     SupplyJob(DaemonStore daemon, BlockExchange members, RunningPin running, Executor thread) {
         this.daemon = daemon;
@@ -52,7 +52,7 @@ final class SupplyJob {
     }
 
     /**
-     * Begins, on the thread of the walk.
+     * Starts the walk on its thread.
      *
      * @return completes when the daemon has all blocks; fails at the first one that neither it nor a member has. Cancelling it ends the
      *     walk
