@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Says what a configuration means: each value with where it comes from, what has no effect, and who can reach this node. */
 @NullMarked
 public final class Explanation {
+    private static final String PROXY = "api.ipfsproxy";
     private static final String METRICS = "observations.metrics";
     private static final String HTTP = "holdfast.http";
 
@@ -85,13 +86,15 @@ public final class Explanation {
 
     private void access(Settings settings) {
         if (settings.runs(Schema.RESTAPI)) {
-            boolean hasUsers =
-                    settings.section(Schema.RESTAPI).get("basic_auth_credentials") instanceof Map<?, ?> users && !users.isEmpty();
-            boolean hasTls = !"".equals(settings.section(Schema.RESTAPI).getOrDefault("ssl_cert_file", ""));
-            String how = hasUsers ? "with a password" : "without a password";
-            listener(settings, Schema.RESTAPI, "http_listen_multiaddress", "REST API, which changes pins" + (hasTls ? ", by TLS" : ""),
-                    how);
-            listener(settings, Schema.RESTAPI, "libp2p_listen_multiaddress", "REST API, which changes pins, by libp2p", how);
+            apiListener(settings, Schema.RESTAPI, "REST API");
+            listener(settings, Schema.RESTAPI, "libp2p_listen_multiaddress", "REST API, which changes pins, by libp2p",
+                    protection(settings, Schema.RESTAPI));
+        }
+        if (settings.runs(Schema.PINSVCAPI)) {
+            apiListener(settings, Schema.PINSVCAPI, "pinning service");
+        }
+        if (settings.runs(PROXY)) {
+            listener(settings, PROXY, "listen_multiaddress", "IPFS proxy, which changes pins", "without a password");
         }
         listener(settings, HTTP, "gateway_listen_multiaddress", "gateway, which reads content", "without a password");
         if (Boolean.TRUE.equals(settings.section(METRICS).get("enable_stats"))) {
@@ -99,6 +102,17 @@ public final class Explanation {
         }
         PeerListener peers = new PeerListener(settings);
         listener(peers.addresses(), "other peers", peers.hasSecret() ? "with the secret" : "without a secret");
+    }
+
+    private void apiListener(Settings settings, String path, String title) {
+        boolean hasTls = !"".equals(settings.section(path).getOrDefault("ssl_cert_file", ""));
+        listener(settings, path, "http_listen_multiaddress", title + ", which changes pins" + (hasTls ? ", by TLS" : ""),
+                protection(settings, path));
+    }
+
+    private static String protection(Settings settings, String path) {
+        boolean hasUsers = settings.section(path).get("basic_auth_credentials") instanceof Map<?, ?> users && !users.isEmpty();
+        return hasUsers ? "with a password" : "without a password";
     }
 
     private void listener(Settings settings, String path, String name, String what, String how) {

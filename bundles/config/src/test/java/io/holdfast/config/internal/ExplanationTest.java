@@ -86,4 +86,13 @@ class ExplanationTest {
         assertThat(checkCluster("'listen_multiaddress':['/ip6/0:0:0:0:0:0:0:1/tcp/1','/ip4/0.0.0.0/udp/1/quic']", Map.of()))
                 .doesNotContain("WARNING");
     }
+
+    @Test
+    void listsTheProxyAndThePinningServiceIfTheyListen() throws IOException {
+        assertThat(checkCluster("", Map.of())).doesNotContain("IPFS proxy", "pinning service");
+        assertThat(check("{'api':{'ipfsproxy':{},'pinsvcapi':{'basic_auth_credentials':{'ann':'secret'}}}}", Map.of())).isZero();
+        assertThat(out.toString(StandardCharsets.UTF_8).lines()).contains(
+                "open: /ip4/127.0.0.1/tcp/9095 to programs on this machine, without a password (IPFS proxy, which changes pins)",
+                "open: /ip4/127.0.0.1/tcp/9097 to programs on this machine, with a password (pinning service, which changes pins)");
+    }
 }
