@@ -71,6 +71,9 @@ public final class ConfigComponent {
         try (PluginSettings plugins = new PluginSettings(context, admin, System.getenv())) {
             ConfigLoop loop = new ConfigLoop(folder(), System.getenv(), bootstrap(), this::check, new Publisher(admin)::publish,
                     plugins::update);
+            if (!awaitFile(loop)) {
+                return;
+            }
             LiveNode node = loop.start();
             plugins.open();
             Fence.await(context, admin);
@@ -91,6 +94,20 @@ public final class ConfigComponent {
             // Config Admin or this bundle went away meanwhile: what is left of the node stops too
             LOG.debug("stopped while starting", e);
         }
+    }
+
+    /** Waits for a deleted {@code service.json}, because the defaults have no password and no secret. Returns false if stopped. */
+    private boolean awaitFile(ConfigLoop loop) throws InterruptedException {
+        if (loop.hasLostFile()) {
+            LOG.error("{} is gone: the node serves nothing until the file is back. To use the defaults, restart the node",
+                    ConfigFiles.SERVICE);
+        }
+        while (loop.hasLostFile()) {
+            if (!pause(POLL_MILLIS)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private void watch(ConfigLoop loop, PluginSettings plugins) throws InterruptedException {

@@ -27,6 +27,15 @@ public final class ConfigFiles {
         return Checker.check(SERVICE, tree(folder), env);
     }
 
+    /** As {@link #settings}, but refuses a missing file. A running node must not fall back to the open defaults. */
+    static Settings existingSettings(Path folder, Map<String, String> env) throws IOException {
+        Map<String, Object> tree = tree(folder);
+        if (tree == null) {
+            throw new ConfigException(SERVICE + ": found no file, expected the configuration");
+        }
+        return Checker.check(SERVICE, tree, env);
+    }
+
     /** What a check of the folder finds, as one line each; empty when a node can run with it. Writes nothing. */
     public static java.util.List<String> problems(Path folder, Map<String, String> env) {
         try {
@@ -57,6 +66,10 @@ public final class ConfigFiles {
         try {
             tree = Json.read(folder.resolve(SERVICE));
         } catch (NoSuchFileException e) {
+            if (Files.isSymbolicLink(folder.resolve(SERVICE))) {
+                throw new ConfigException(SERVICE + ": found a broken link to " + Files.readSymbolicLink(folder.resolve(SERVICE))
+                        + ", expected a file");
+            }
             return null;
         }
         return said(tree) instanceof String url ? remote(url) : tree;

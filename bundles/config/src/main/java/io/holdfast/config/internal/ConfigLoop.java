@@ -18,6 +18,8 @@ import org.slf4j.LoggerFactory;
  */
 final class ConfigLoop {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigLoop.class);
+    /** Names the folder whose file this process has applied. A system property outlives an update of this bundle or of Config Admin. */
+    private static final String CONFIGURED_FOLDER = "holdfast.configured.folder";
 
     /** Where properties go. */
     @FunctionalInterface
@@ -64,6 +66,7 @@ final class ConfigLoop {
         applied = ConfigFiles.stamp(file);
         seen = applied;
         running = ConfigFiles.settings(folder, env);
+        rememberFile();
         Identity identity = Identity.load(folder, running, env);
         identityStamp = ConfigFiles.stamp(folder.resolve(Identity.FILE));
         sink.publish(Sections.properties(running));
@@ -72,6 +75,17 @@ final class ConfigLoop {
         report();
         LOG.info("peer {} ({}), data in {}", node.id(), node.peername(), folder);
         return node;
+    }
+
+    /** Whether this process has applied a {@code service.json} that is now missing or empty. An editor may still be writing an empty one. */
+    boolean hasLostFile() {
+        return folder.toString().equals(System.getProperty(CONFIGURED_FOLDER)) && folder.resolve(ConfigFiles.SERVICE).toFile().length() == 0;
+    }
+
+    private void rememberFile() {
+        if (ConfigFiles.isThere(applied)) {
+            System.setProperty(CONFIGURED_FOLDER, folder.toString());
+        }
     }
 
     private void report() {
@@ -108,7 +122,7 @@ final class ConfigLoop {
         Settings live;
         Map<String, Map<String, Object>> properties;
         try {
-            live = Sections.live(running, ConfigFiles.settings(folder, env), waiting);
+            live = Sections.live(running, ConfigFiles.existingSettings(folder, env), waiting);
             properties = Sections.properties(live);
             check.check(properties);
         } catch (ConfigException | IllegalArgumentException e) {
@@ -117,6 +131,7 @@ final class ConfigLoop {
         }
         boolean sameReport = live.said().equals(running.said()) && Sections.remarks(live).equals(Sections.remarks(running));
         running = live;
+        rememberFile();
         List<String> touched = new ArrayList<>(sink.publish(properties));
         touched.addAll(plugins.apply(live.section(Schema.PLUGINS)));
         node.rename(peername(live));

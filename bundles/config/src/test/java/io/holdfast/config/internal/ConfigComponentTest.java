@@ -187,4 +187,31 @@ class ConfigComponentTest {
         assertThat(events).isEmpty();
         waiter.join();
     }
+
+    @Test
+    void aRestartWaitsForADeletedFile() throws Exception {
+        String withPassword = "{'api':{'restapi':{'basic_auth_credentials':{'ann':'secret'}}}}";
+        write(withPassword);
+        start();
+        beforeNode();
+        component.stop();
+        assertThat(next()).isEqualTo("no node");
+
+        Files.delete(temp.resolve("service.json"));
+        start();
+        // waits for the component's thread, which would have published the defaults
+        component.stop();
+        assertThat(property("io.holdfast.api.restapi", "basic_auth_credentials")).asString().contains("ann");
+
+        start();
+        write(withPassword);
+        assertThat(next()).isEqualTo("node");
+        component.stop();
+    }
+
+    @Test
+    void aBrokenLinkDoesNotMeanTheDefaults() throws Exception {
+        Files.createSymbolicLink(temp.resolve("service.json"), Path.of("unmounted.json"));
+        assertThat(ConfigFiles.problems(temp, Map.of())).singleElement().asString().contains("broken link to unmounted.json");
+    }
 }
