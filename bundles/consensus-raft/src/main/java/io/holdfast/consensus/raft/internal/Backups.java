@@ -27,6 +27,13 @@ final class Backups {
      * @param most   how many are kept, this one included; 0 = it is removed
      */
     static void putAside(Path folder, int most) throws IOException {
+        if (Files.isSymbolicLink(folder)) {
+            // the link stays, so the next log is on the same disk
+            Path target = folder.toRealPath();
+            putAside(target, most);
+            Files.createDirectories(target);
+            return;
+        }
         if (!Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
             return;
         }
@@ -48,8 +55,8 @@ final class Backups {
     }
 
     /** What was put aside last. */
-    static Path latest(Path folder) {
-        return slots(folder).findFirst().orElseThrow();
+    static Path latest(Path folder) throws IOException {
+        return slots(Files.isSymbolicLink(folder) ? folder.toRealPath() : folder).findFirst().orElseThrow();
     }
 
     private static Stream<Path> slots(Path folder) {

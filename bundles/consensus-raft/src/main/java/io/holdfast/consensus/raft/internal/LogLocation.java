@@ -31,7 +31,8 @@ final class LogLocation {
                     + " cluster. To change the folder, stop the node and move the folder", next, last);
             return last;
         }
-        RaftFolder.write(record, configured + "\n");
+        // a relative path stays right if the data folder is moved or copied
+        RaftFolder.write(record, (next.startsWith(data) ? data.relativize(next) : configured) + "\n");
         return next;
     }
 }

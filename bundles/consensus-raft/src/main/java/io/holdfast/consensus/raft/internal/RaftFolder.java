@@ -237,7 +237,7 @@ final class RaftFolder {
     }
 
     /** What was put aside last. */
-    Path latest() {
+    Path latest() throws IOException {
         return Backups.latest(folder);
     }
 

@@ -9,6 +9,9 @@ import io.holdfast.model.ClusterException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jgroups.JChannel;
+import org.jgroups.Message;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -200,5 +203,32 @@ class MemberChangeTest {
         CompletableFuture<Void> queued = a.ours().add("D");
         a.raft.stop();
         fails(queued, ClusterException.NotReady.class, "stopped");
+    }
+
+    @Test
+    void theLeaderTakesForwardedChangesOnlyFromMembers() {
+        forward("D", route -> route.add(a.address, "D"));
+        forward("D", route -> route.remove(a.address, "C"));
+        assertThat(told).isEmpty();
+        forward("B", route -> route.add(a.address, "D"));
+        forward("D", route -> route.remove(a.address, "C"));
+        assertThat(told).containsExactly(List.of("A", "B", "C", "D"), List.of("A", "B", "D"));
+    }
+
+    /** Delivers a request of this peer to the leader, and drops the answer. */
+    private void forward(String peer, Consumer<Forwarding> request) {
+        List<Message> sent = new ArrayList<>();
+        JChannel channel = new JChannel(false) {
+            @Override
+            public JChannel send(Message message) {
+                sent.add(message);
+                return this;
+            }
+        };
+        Node sender = cluster.node(peer);
+        request.accept(new Forwarding(channel, sender.ours(), new Applied(), () -> {}));
+        new Forwarding(channel, a.ours(), new Applied(), () -> {}).receive(sent.get(0).setSrc(sender.address));
+        a.pumped.pump();
+        settle();
     }
 }

@@ -165,4 +165,24 @@ class RaftFolderTest {
         folder.beginAnew();
         assertThat(data.resolve("raft/peers")).doesNotExist();
     }
+
+    @Test
+    void aLinkedFolderMovesAsideAtItsTarget() throws Exception {
+        Files.createSymbolicLink(data.resolve("raft"), Files.createDirectories(data.resolve("disk/log")));
+        log(OTHER);
+        state.apply(List.of(PinChange.put(pin(1))), 2, true);
+        folder.beginAnew(state);
+        assertThat(folder.isEmpty()).isTrue();
+        assertThat(data.resolve("raft")).isSymbolicLink();
+        assertThat(folder.latest()).hasFileName("log.old.0");
+        assertThat(folder.latest().resolve("pinset.json")).content().contains(cid(1).toString());
+    }
+
+    @Test
+    void aMemberFindsItsLogInAMovedDataFolder() throws Exception {
+        Path configured = Files.createDirectories(data.resolve("before/log"));
+        new PeersFile(LogLocation.choose(data.resolve("before"), configured)).update(List.of(SELF.toString(), OTHER));
+        Path moved = Files.move(data.resolve("before"), data.resolve("after"));
+        assertThat(LogLocation.choose(moved, configured)).isEqualTo(moved.resolve("log"));
+    }
 }
