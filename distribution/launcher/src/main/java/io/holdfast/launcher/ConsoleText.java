@@ -11,11 +11,16 @@ import org.jspecify.annotations.NullMarked;
 final class ConsoleText {
     /** Gogo converts such a number back to the same text. It stays bare, because commands such as {@code scr:info} take an id or a name. */
     private static final Pattern NUMBER = Pattern.compile("0|[1-9][0-9]{0,8}");
+    /** Text without an open quote or a final backslash, which would reach into the next word. */
+    private static final Pattern CLOSED_QUOTES = Pattern.compile("(?s)(?:[^'\"\\\\]|\\\\.|'[^']*+'|\"(?:[^\"\\\\]|\\\\.)*+\")*+");
 
     private ConsoleText() {}
 
     /** Appends each word to the command text as one literal argument. */
-    static String command(String text, List<String> words) {
+    static String command(String text, List<String> words) throws UsageException {
+        if (!words.isEmpty() && (text.isBlank() || !CLOSED_QUOTES.matcher(text).matches())) {
+            throw new UsageException("exec: found \"" + text + "\" as the first argument, expected a command with no open quote or escape");
+        }
         return text + words.stream().map(word -> " " + word(word)).collect(Collectors.joining());
     }
 

@@ -1,6 +1,7 @@
 package io.holdfast.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -37,6 +38,16 @@ class ConsoleTextTest {
                     assertThat(session.execute(line)).isEqualTo(words);
                 }
             }
+        }
+    }
+
+    @Test
+    void theCommandTextMustNotReachIntoAWord() throws Exception {
+        for (String text : List.of("", " ", "pin -n 'a", "pin -n \"a\\\"", "add \\")) {
+            assertThatThrownBy(() -> ConsoleText.command(text, List.of("b'"))).as(text).isInstanceOf(UsageException.class);
+        }
+        for (String text : List.of("pin -n \"it's\"", "pin -n it\\'s", "pin -n '\"'", "id; ".repeat(20_000) + "pin")) {
+            assertThat(ConsoleText.command(text, List.of("1"))).isEqualTo(text + " 1");
         }
     }
 }
