@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** {@code backup} and {@code restore}. */
 final class BackupCommand {
@@ -53,8 +54,10 @@ final class BackupCommand {
         if (status != 0) {
             return status;
         }
+        Optional<Path> oldLog = data.customRaftFolder().filter(Files::exists);
         Path aside = restoration.commit();
         System.out.println("restored into " + data.root() + (there.isEmpty() ? "" : "; what was there is in " + aside + ", and may be removed"));
+        oldLog.ifPresent(log -> System.err.println("holdfast: the old raft log is still in " + log + ": move it away before you start the node"));
         return 0;
     }
 }

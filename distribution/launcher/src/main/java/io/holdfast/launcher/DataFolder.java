@@ -16,10 +16,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The data folder, locked: one process at a time. */
 final class DataFolder implements AutoCloseable {
+    /** The file in which raft names its folder. */
+    static final String RAFT_LOCATION = "raft.folder";
     private static final Pattern FELIX_FILES = Pattern.compile("bundle\\d+|cache\\.lock");
 
     private final Path root;
@@ -122,6 +125,15 @@ final class DataFolder implements AutoCloseable {
             folder = cache().resolve("bundles." + n);
         }
         return folder;
+    }
+
+    /** Raft's folder, if {@code consensus.raft.data_folder} has placed it elsewhere. The launcher never moves it: it may hold other files. */
+    Optional<Path> customRaftFolder() throws IOException {
+        Path location = root.resolve(RAFT_LOCATION);
+        if (!Files.exists(location)) {
+            return Optional.empty();
+        }
+        return Optional.of(root.resolve(Files.readString(location).strip()).normalize()).filter(folder -> !folder.equals(root.resolve("raft").normalize()));
     }
 
     /** The file stays: to remove it would let two processes lock two files of the same name. */

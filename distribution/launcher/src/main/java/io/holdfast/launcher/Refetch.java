@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * {@code state refetch}: lets a member of a raft cluster begin without a pinset, and get it from the other members. For a peer whose own is
@@ -23,7 +24,12 @@ final class Refetch {
         try (DataFolder data = DataFolder.open(root)) {
             Path folder = data.root();
             boolean begun = Files.exists(folder.resolve(FILE));
-            if (!begun && !Files.isDirectory(folder.resolve("raft"))) {
+            Optional<Path> custom = data.customRaftFolder();
+            if (custom.isPresent() && Files.exists(custom.get().resolve("members"))) {
+                throw new StartException("state refetch: found a raft log in " + custom.get()
+                        + ", expected none in a custom data_folder: move it away and run this command again");
+            }
+            if (!begun && custom.isEmpty() && !Files.isDirectory(folder.resolve("raft"))) {
                 throw new StartException("state refetch: " + folder + " has no folder raft, so this peer has no other members to ask:"
                         + " restore a backup, or import an exported pinset");
             }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 final class Restoration {
     /** What a data folder's contents are; the rest can be made again, or is the daemon's. */
-    static final List<String> PIECES = List.of("service.json", "identity.json", "peerstore", "state", "tracker", "raft");
+    static final List<String> PIECES = List.of("service.json", "identity.json", "peerstore", "state", "tracker", "raft", DataFolder.RAFT_LOCATION);
     static final String NEW = "restore.new";
     static final String READY = "restore.ready";
     /** In what is ready: the folder for what was there, then what that is, a line each. */

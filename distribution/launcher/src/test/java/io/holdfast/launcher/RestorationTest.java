@@ -1,6 +1,7 @@
 package io.holdfast.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -115,5 +116,27 @@ class RestorationTest {
                 isNew(open.root());
             }
         }
+    }
+
+    @Test
+    void aRestoreForgetsTheOldRaftFolder() throws Exception {
+        Path data = old();
+        piece(data, "raft.folder", "log\n");
+        Restoration restoration = new Restoration(data);
+        restoration.begin(backup());
+        assertThat(restoration.commit().resolve("raft.folder")).exists();
+        assertThat(data.resolve("raft.folder")).doesNotExist();
+    }
+
+    @Test
+    void aRefetchKeepsThePinsetUntilACustomLogIsGone() throws Exception {
+        piece(folder, "state", "old");
+        piece(folder, "raft.folder", "log\n");
+        Files.createFile(Files.createDirectory(folder.resolve("log")).resolve("members"));
+        assertThatThrownBy(() -> Refetch.run(folder, List.of("address"))).hasMessageContaining("log in " + folder.resolve("log"));
+        assertThat(folder.resolve("state")).exists();
+        Files.move(folder.resolve("log"), folder.resolve("away"));
+        assertThat(Refetch.run(folder, List.of("address"))).isZero();
+        assertThat(folder.resolve("state")).doesNotExist();
     }
 }
