@@ -40,7 +40,8 @@ final class Session {
         this.client = client;
         frames = new Frames(client);
         out = new PrintStream(frames.stream(Frames.OUTPUT), false, StandardCharsets.UTF_8);
-        err = new PrintStream(frames.stream(Frames.ERROR), false, StandardCharsets.UTF_8);
+        // flushes itself, because Gogo does not pass on the flush of a progress bar
+        err = new PrintStream(frames.stream(Frames.ERROR), true, StandardCharsets.UTF_8);
     }
 
     /** Answers until the client leaves. */
@@ -96,6 +97,7 @@ final class Session {
             }
             ok = true;
         } catch (Exception e) {
+            out.flush();
             err.println("error: " + (e.getMessage() == null ? e.toString() : e.getMessage()));
         } finally {
             end(ok);

@@ -47,6 +47,11 @@ final class Client implements AutoCloseable {
         return in.readUnsignedByte() == 'o' && in.readInt() == 0;
     }
 
+    /** Reads one frame, and returns its kind and text. */
+    String frame() throws IOException {
+        return (char) in.readUnsignedByte() + " " + new String(in.readNBytes(in.readInt()), StandardCharsets.UTF_8);
+    }
+
     Answer answer() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();

@@ -233,6 +233,19 @@ class ShellServerTest {
         assertThat(deep.resolve("console.path")).doesNotExist();
     }
 
+    @Test
+    void progressArrivesWhileTheCommandRuns() throws IOException {
+        commands.action = () -> {
+            Process.Utils.current().err().print("50 %");
+            commands.released.await();
+            return null;
+        };
+        try (Client client = client()) {
+            client.send("act");
+            assertThat(client.frame()).isEqualTo("e 50 %");
+        }
+    }
+
     /** What a bundle would register. */
     public static final class Commands {
         final CountDownLatch hanging = new CountDownLatch(1);
