@@ -2,7 +2,7 @@ package io.holdfast.api.proxy.internal;
 
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Objects;
-import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Refuses commands that a browser sends without {@code Origin}: for an image, a script, a frame or a link. Any web site can cause such a
@@ -11,13 +11,15 @@ import java.util.Set;
  */
 final class BrowserGuard {
     /** These change nothing, and another site cannot read their answers. So the address bar may show them. */
-    private static final Set<String> READ_ONLY = Set.of("/api/v0/pin/ls", "/api/v0/repo/stat");
+    private static final Pattern READ_ONLY = Pattern.compile("/api/v0/(pin/ls(/\\w+)?|repo/stat)");
+    /** A path below /api, or one that may lead there once kubo has decoded it and removed empty and dot segments. */
+    private static final Pattern COMMAND = Pattern.compile("(?i)^/api/|^//|^/[^/]*%|(/|%2f)(\\.|%2e){1,2}(/|%2f)");
 
     private BrowserGuard() {}
 
     static boolean refuses(HttpServletRequest request) {
         String path = request.getRequestURI();
-        return path.startsWith("/api/") && !READ_ONLY.contains(path) && request.getHeader("Origin") == null && isFromWebPage(request);
+        return COMMAND.matcher(path).find() && !READ_ONLY.matcher(path).matches() && request.getHeader("Origin") == null && isFromWebPage(request);
     }
 
     static String reason(HttpServletRequest request) {

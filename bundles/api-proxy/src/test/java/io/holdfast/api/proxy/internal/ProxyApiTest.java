@@ -87,6 +87,15 @@ class ProxyApiTest {
     }
 
     @Test
+    void aBrowserIsJudgedAlikeForEachSpellingOfAPath() throws Exception {
+        pin(ONE, PinMode.RECURSIVE, "");
+        for (String root : List.of("//api", "/%61pi", "/./api", "/ipfs/../api", "/ipfs/%2E%2E%2Fapi")) {
+            assertThat(RawHttp.ask(front.address(), "GET", root + "/v0/repo/gc", "Sec-Fetch-Site: none").status()).as(root).isEqualTo(403);
+        }
+        assertThat(RawHttp.ask(front.address(), "GET", "/api/v0/pin/ls/" + ONE, "Sec-Fetch-Site: none").body()).contains(ONE);
+    }
+
+    @Test
     void programsNeedNoOrigin() throws Exception {
         for (String sign : List.of("User-Agent: curl/8.5.0", "Sec-Fetch-Mode: cors", "Accept: text/html, image/gif, image/jpeg, */*",
                 "User-Agent: Mozilla/5.0 (Windows NT 10.0) WindowsPowerShell/5.1")) {
