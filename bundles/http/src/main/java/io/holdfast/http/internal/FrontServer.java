@@ -351,7 +351,7 @@ final class FrontServer {
     void tick() {
         long now = System.nanoTime();
         open.values().forEach(o -> o.sweep(now));
-        admission.sweep();
+        admission.sweep(now);
         tunnelled.sweep(now);
         clients.sweep();
         budgets.sweep(now);

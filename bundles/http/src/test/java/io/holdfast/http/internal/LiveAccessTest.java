@@ -53,6 +53,7 @@ class LiveAccessTest {
 
     private final ListenerAccess rules = new ListenerAccess();
     private final Map<String, Map<String, Object>> sections = new HashMap<>();
+    private final Semaphore missedAccess = new Semaphore(0);
     private final Semaphore streams = new Semaphore(0);
     private final CompletableFuture<Void> endOfStreams = new CompletableFuture<>();
     private final FakeNetwork network = new FakeNetwork();
@@ -73,7 +74,7 @@ class LiveAccessTest {
             streams.release();
             return endOfStreams;
         }));
-        front = new HttpFront(parts, folder, ListenerPlan.NONE, rules, () -> Optional.of(access), why -> {});
+        front = new HttpFront(parts, folder, ListenerPlan.NONE, rules, this::selectAccess, why -> {});
         front.start();
         sections.put(HTTP, Map.of("gateway_listen_multiaddress", PORT + 0));
         listen(REST, PORT + 0, ANN);
@@ -202,6 +203,27 @@ class LiveAccessTest {
         apply();
         assertThat(ask(stream)).isEmpty();
         assertThat(front.acceptFromOwnHost(stream)).isCompletedExceptionally();
+    }
+
+    @Test
+    void aRunningRequestOutlivesASwapOfTheAccessService() throws Exception {
+        try (RawHttp running = stream("rest")) {
+            access = null;
+            missedAccess.acquire();
+            access = rules::judge;
+            // waits for the end of the sweep that found no service
+            apply();
+            endOfStreams.complete(null);
+            assertThat(running.answer().status()).isEqualTo(200);
+        }
+    }
+
+    private Optional<Access> selectAccess() {
+        Optional<Access> selected = Optional.ofNullable(access);
+        if (selected.isEmpty()) {
+            missedAccess.release();
+        }
+        return selected;
     }
 
     private void listen(String pid, String address, String users) {

@@ -25,10 +25,13 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 public final class RequestAdmission {
     private static final Logger LOG = LoggerFactory.getLogger(RequestAdmission.class);
+    /** Running requests continue this long without an Access, so the update of a plug-in cuts no upload. */
+    private static final Duration SWAP_GRACE = Duration.ofSeconds(10);
 
     private final Supplier<Optional<Access>> access;
     private final Set<Connector> enabled = ConcurrentHashMap.newKeySet();
     private final Map<HttpServletRequest, Permit> running = new ConcurrentHashMap<>();
+    private volatile long accessSeenNanos = System.nanoTime();
 
     private record Permit(Access issuer, String slot, boolean isOpen, EndPoint connection) {}
 
@@ -86,19 +89,21 @@ public final class RequestAdmission {
     }
 
     /** Closes the connection of each request that is no longer allowed. Call this a few times a second. */
-    public void sweep() {
+    public void sweep(long nowNanos) {
+        Access judge = access.get().orElse(null);
+        if (judge != null) {
+            accessSeenNanos = nowNanos;
+        } else if (nowNanos - accessSeenNanos < SWAP_GRACE.toNanos()) {
+            return;
+        }
         running.forEach((request, permit) -> {
-            if (!renew(request, permit) && running.remove(request) != null) {
+            if ((judge == null || !renew(judge, request, permit)) && running.remove(request) != null) {
                 permit.connection.close();
             }
         });
     }
 
-    private boolean renew(HttpServletRequest request, Permit permit) {
-        Access judge = access.get().orElse(null);
-        if (judge == null) {
-            return false;
-        }
+    private boolean renew(Access judge, HttpServletRequest request, Permit permit) {
         try {
             if (judge.equals(permit.issuer)) {
                 return judge.isStillAllowed(permit.slot, request, permit.isOpen);
