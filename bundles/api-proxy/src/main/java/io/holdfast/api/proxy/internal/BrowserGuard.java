@@ -19,7 +19,8 @@ final class BrowserGuard {
 
     static boolean refuses(HttpServletRequest request) {
         String path = request.getRequestURI();
-        return COMMAND.matcher(path).find() && !READ_ONLY.matcher(path).matches() && request.getHeader("Origin") == null && isFromWebPage(request);
+        return COMMAND.matcher(path).find() && !READ_ONLY.matcher(path).matches() && request.getHeader("Origin") == null
+                && isFromWebPage(request);
     }
 
     static String reason(HttpServletRequest request) {
