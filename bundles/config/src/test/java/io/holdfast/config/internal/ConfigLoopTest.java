@@ -10,6 +10,7 @@ import io.holdfast.spi.node.ConfigurationCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -207,7 +208,8 @@ class ConfigLoopTest {
     @Test
     void saysThatAnotherIdentityNeedsARestart() throws IOException {
         start(Map.of());
-        Identity.generate().write(folder.resolve("identity.json"));
+        Identity.generate().write(folder.resolve("other.json"));
+        Files.move(folder.resolve("other.json"), folder.resolve("identity.json"), StandardCopyOption.REPLACE_EXISTING);
         loop.poll();
         loop.poll();
         assertThat(lines()).filteredOn(l -> l.startsWith("WARN")).containsExactly("WARN identity.json has changed: takes effect at the next start");
