@@ -90,10 +90,10 @@ public final class Explanation {
             listener(settings, Schema.RESTAPI, "libp2p_listen_multiaddress", "REST API, which changes pins, by libp2p",
                     protection(settings, Schema.RESTAPI));
         }
-        if (settings.runs(Schema.PINSVCAPI)) {
+        if (isConfigured(settings, Schema.PINSVCAPI)) {
             apiListener(settings, Schema.PINSVCAPI, "pinning service");
         }
-        if (settings.runs(PROXY)) {
+        if (isConfigured(settings, PROXY)) {
             listener(settings, PROXY, "listen_multiaddress", "IPFS proxy, which changes pins", "without a password");
         }
         listener(settings, HTTP, "gateway_listen_multiaddress", "gateway, which reads content", "without a password");
@@ -102,6 +102,11 @@ public final class Explanation {
         }
         PeerListener peers = new PeerListener(settings);
         listener(peers.addresses(), "other peers", peers.hasSecret() ? "with the secret" : "without a secret");
+    }
+
+    /** Without a file, a variable alone switches a listener on. */
+    private static boolean isConfigured(Settings settings, String path) {
+        return Sections.properties(settings).containsKey(Schema.section(path).pid());
     }
 
     private void apiListener(Settings settings, String path, String title) {
