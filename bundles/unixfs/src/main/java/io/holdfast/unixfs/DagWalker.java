@@ -66,7 +66,7 @@ public final class DagWalker implements AutoCloseable {
     /** Creates a walker with no pending step. */
     public DagWalker(WalkScale scale) {
         this.scale = scale;
-        this.pending = new RecordStack(scale.diskReserve);
+        this.pending = new RecordStack(scale.setBytes, scale.diskReserve);
         this.visited = new BlockSet(scale);
     }
 

@@ -5,6 +5,7 @@ import io.holdfast.model.ClusterException;
 import io.holdfast.model.Multihash;
 import io.holdfast.spi.store.OrderedStore;
 import io.holdfast.spi.store.WriteBatch;
+import io.holdfast.unixfs.WalkScale;
 import java.io.Closeable;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -287,7 +288,7 @@ final class BlockStore implements Closeable {
             if (marks != null) {
                 return null;
             }
-            marks = new Marks();
+            marks = new Marks(WalkScale.STORE);
             return marks;
         } finally {
             gate.writeLock().unlock();

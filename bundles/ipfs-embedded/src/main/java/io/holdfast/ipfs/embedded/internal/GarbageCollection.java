@@ -16,13 +16,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -46,8 +47,10 @@ final class GarbageCollection implements Feed<RepoGc> {
     private final Clock clock;
     private final Duration grace;
     private final DagWalker walker = new DagWalker(WalkScale.STORE);
+    private final ExpandedBlocks expanded = new ExpandedBlocks(WalkScale.STORE);
     private final Map<Integer, Long> alive = new HashMap<>();
-    private final Deque<Segment> toEmpty = new ArrayDeque<>();
+    /** The emptiest first: on a full disk, they make room for the live blocks of the others. */
+    private final Queue<Segment> toEmpty = new PriorityQueue<>(Comparator.comparingLong(segment -> alive.getOrDefault(segment.id, 0L)));
     private Phase phase = Phase.BEGIN;
     private Marks marks;
     private OrderedStore.Snapshot snapshot;
@@ -124,6 +127,7 @@ final class GarbageCollection implements Feed<RepoGc> {
     private void nextPin() throws IOException {
         if (!cursor.next()) {
             walker.close();
+            expanded.close();
             open(Keys.BLOCKS, Keys.BLOCKS_END);
             phase = Phase.SWEEP;
             return;
@@ -146,7 +150,7 @@ final class GarbageCollection implements Feed<RepoGc> {
             marks.add(cid.multihash());
         }
         // a block that was merely put or looked at is marked, but not what lies below it: so a second set says where this walk was
-        if (!leaf && UnixFs.canWalk(cid) && walker.visit(step)) {
+        if (!leaf && UnixFs.canWalk(cid) && expanded.add(cid)) {
             try {
                 byte[] bytes = blocks.get(cid);
                 if (bytes != null) {
@@ -198,6 +202,7 @@ final class GarbageCollection implements Feed<RepoGc> {
         }
         if (!more) {
             release();
+            marks.close();
             plan();
             phase = Phase.MOVE;
         }
@@ -241,6 +246,7 @@ final class GarbageCollection implements Feed<RepoGc> {
             phase = Phase.END;
             release();
             walker.close();
+            expanded.close();
             if (marks != null) {
                 blocks.endMarking();
                 marks.close();

@@ -23,7 +23,11 @@ public final class RecordStack implements AutoCloseable {
     private long end;
 
     public RecordStack(long diskReserve) {
-        space = new ScratchSpace(HEAP_BYTES, diskReserve);
+        this(HEAP_BYTES, diskReserve);
+    }
+
+    public RecordStack(int heapBytes, long diskReserve) {
+        space = new ScratchSpace(heapBytes, diskReserve);
     }
 
     public void beginFrame() {
