@@ -41,7 +41,7 @@ public final class MemberGc {
     public CompletionStage<PeerRepoGc> own() {
         ListedKeys listed = new ListedKeys();
         return ipfs.call(c -> Feeds.toList(Feeds.map(c.repoGc(), line -> listed.admits(line) ? line : null)))
-                .thenApply(keys -> new PeerRepoGc(node.id(), node.peername(), keys, ""));
+                .thenApply(keys -> new PeerRepoGc(node.id(), node.peername(), keys, listed.notice()));
     }
 
     /** Those of all members; one that fails has the error inside, one that may not be asked is left out. */
