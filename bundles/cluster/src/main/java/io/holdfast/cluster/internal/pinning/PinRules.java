@@ -1,6 +1,7 @@
 package io.holdfast.cluster.internal.pinning;
 
 import io.holdfast.cluster.internal.placement.PlaceRule;
+import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinOptions;
@@ -15,6 +16,9 @@ import java.util.function.Predicate;
 
 /** Which pins are allowed, with IPFS Cluster's texts. Source: ipfs-cluster 1.1.6, cluster.go. */
 final class PinRules {
+    /** Trackers, events and each index key hold the whole CID. */
+    private static final int MAX_CID_BYTES = 8192;
+
     private static final String FACTOR = "cluster.replication_factor_";
 
     private PinRules() {}
@@ -48,6 +52,11 @@ final class PinRules {
      * @param existing the pin that is there already; null = none
      */
     static Pin prepare(Pin pin, Pin existing, ClusterConfig config, Instant now) {
+        if (existing == null) {
+            checkSize("cid", pin.cid());
+        }
+        checkSize("reference", pin.reference());
+        checkSize("pin_update", pin.options().pinUpdate());
         PinOptions o = pin.options();
         int min = o.replicationMin() == 0 ? config.replicationMin() : o.replicationMin();
         int max = o.replicationMax() == 0 ? config.replicationMax() : o.replicationMax();
@@ -119,6 +128,7 @@ final class PinRules {
 
     /** The pin that replaces {@code from}: a copy for another CID; only a name and a future expiry of the request count. */
     static Pin update(Pin request, Pin from, Instant now) {
+        checkSize("cid", request.cid());
         if (from.type() != PinType.DATA) {
             throw new ClusterException.Refused("this pin type cannot be updated");
         }
@@ -143,6 +153,12 @@ final class PinRules {
             case CLUSTER_DAG -> throw new ClusterException.Refused("cannot unpin a Cluster DAG directly. Unpin content root CID instead");
             case DATA, META, BAD -> {
             }
+        }
+    }
+
+    private static void checkSize(String field, Cid cid) {
+        if (cid != null && cid.size() > MAX_CID_BYTES) {
+            throw new ClusterException.Invalid(field + ": found " + cid.size() + " bytes, expected at most " + MAX_CID_BYTES);
         }
     }
 }

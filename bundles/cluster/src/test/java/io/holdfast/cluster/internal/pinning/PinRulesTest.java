@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.cluster.internal.placement.Trust;
+import io.holdfast.model.Cid;
+import io.holdfast.model.ClusterException;
+import io.holdfast.model.Multihash;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinOptions;
 import io.holdfast.model.PinType;
 import io.holdfast.spi.request.RequestChange;
 import io.holdfast.testkit.state.TestPins;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -53,5 +58,14 @@ class PinRulesTest {
     private static Pin prepare(int factor, String rule) {
         PinOptions options = PinOptions.DEFAULT.withReplication(factor, factor).withMetadata(Map.of("holdfast/place", rule));
         return PinRules.prepare(Pin.of(TestPins.cid(1), options), null, null, Instant.EPOCH);
+    }
+
+    @Test
+    void refusesAHugeCid() {
+        Pin huge = Pin.of(Cid.v1(Cid.RAW, Multihash.of(Multihash.IDENTITY, new byte[9000])), PinOptions.DEFAULT);
+        ClusterConfig defaults = new ClusterConfig(-1, -1, Duration.ofHours(1), Duration.ofHours(1), false, Trust.ANY);
+
+        assertThatThrownBy(() -> PinRules.prepare(huge, null, defaults, Instant.EPOCH))
+                .isInstanceOf(ClusterException.Invalid.class).hasMessage("cid: found 9005 bytes, expected at most 8192");
     }
 }

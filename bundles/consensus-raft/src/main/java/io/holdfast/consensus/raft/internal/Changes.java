@@ -94,6 +94,10 @@ final class Changes {
 
     /** @param change null = none: done when all that was agreed on before has been applied here */
     CompletionStage<Void> submit(PinChange change) {
+        if (change != null && change.cid().size() > Command.MAX_CID_BYTES) {
+            return CompletableFuture.failedFuture(new ClusterException.Invalid(
+                    "cid: found " + change.cid().size() + " bytes, expected at most " + Command.MAX_CID_BYTES));
+        }
         return change == null ? submit(null, Command.nothing()) : submit(change.cid(), Command.encode(change));
     }
 

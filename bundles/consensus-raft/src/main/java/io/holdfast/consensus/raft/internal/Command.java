@@ -20,6 +20,8 @@ final class Command {
     private static final byte NOTHING = 3;
     private static final byte NUMBERED = 4;
     private static final int HEADER = 3;
+    /** A command stores the length in two bytes. No member could apply one with a longer CID. */
+    static final int MAX_CID_BYTES = 0xffff;
 
     private Command() {
     }
