@@ -31,6 +31,7 @@ import io.holdfast.testkit.ipfs.FakeIpfsConnector;
 import io.holdfast.testkit.node.TestNode;
 import io.holdfast.testkit.parts.TestParts;
 import io.holdfast.testkit.placement.FakeMonitor;
+import io.holdfast.testkit.state.TestPins;
 import io.holdfast.testkit.tracker.MapState;
 import io.holdfast.unixfs.UnixFs;
 import java.nio.ByteBuffer;
@@ -40,6 +41,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -330,5 +332,23 @@ class ShardedAddTest {
     void contentOfEqualBlocksIsStoredOnce() {
         add(params(true, SHARD, 1), new byte[20 * BLOCK]);
         assertThat(pins(PinType.SHARD)).singleElement().satisfies(p -> assertThat(links(p.cid())).hasSize(2));
+    }
+
+    @Test
+    void anUnpinFollowsOnlyTwoLevelsOfAForgedClusterDag() {
+        Cid root = TestPins.cid(1);
+        Cid node = Cid.ofRaw(new byte[0]);
+        for (int level = 0; level < 60; level++) {
+            byte[] block = HexFormat.of().parseHex("82" + ("d82a582500" + HexFormat.of().formatHex(node.toBytes())).repeat(2));
+            node = Cid.ofRaw(block).withCodec(Cid.DAG_CBOR);
+            get(ipfs.putBlock(node, ByteBuffer.wrap(block)));
+            state.put(new Pin(node, PinOptions.DEFAULT, PinType.CLUSTER_DAG, List.of(), 0, root, Times.ZERO));
+        }
+        state.put(new Pin(root, PinOptions.DEFAULT, PinType.META, List.of(), 0, node, Times.ZERO));
+
+        get(core.unpin(root));
+
+        assertThat(pins(PinType.META)).isEmpty();
+        assertThat(pins(PinType.CLUSTER_DAG)).hasSize(58);
     }
 }

@@ -8,9 +8,12 @@ import io.holdfast.model.PinType;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.part.Part;
 import io.holdfast.unixfs.UnixFs;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,6 +25,9 @@ import org.jspecify.annotations.NullMarked;
 final class ShardedContent {
     /** Changes with the consensus at a time. */
     private static final int MOST = 64;
+    /** An upload writes at most two levels of nodes with 5,984 links each. A bulk request can declare any block to be such a node. */
+    private static final int MAX_LEVELS = 2;
+    private static final int MAX_LINKS = 8192;
 
     private final Pinning pinning;
     private final Part<Consensus> consensus;
@@ -38,11 +44,15 @@ final class ShardedContent {
      * can be repeated.
      */
     CompletionStage<Void> unpin(Cid node) {
+        return unpin(node, 1);
+    }
+
+    private CompletionStage<Void> unpin(Cid node, int level) {
         return pinning.find(node).thenCompose(found -> {
             if (found.isEmpty() || found.get().type() != PinType.CLUSTER_DAG) {
                 return CompletableFuture.completedFuture(null);
             }
-            return links(node).thenCompose(links -> each(links, this::unpinLink)).thenCompose(v -> remove(node));
+            return links(node).thenCompose(links -> unpinLinks(links, level)).thenCompose(v -> remove(node));
         });
     }
 
@@ -53,14 +63,37 @@ final class ShardedContent {
                 throw why instanceof ClusterException.NotFound
                         ? new ClusterException.Refused("cannot read " + node + ", which lists the shards: " + why.getMessage()) : why;
             }
-            return UnixFs.links(node, block);
+            List<Cid> links = new ArrayList<>();
+            UnixFs.forEachLink(node, block, link -> {
+                if (links.size() < MAX_LINKS) {
+                    links.add(link);
+                }
+            });
+            return links;
         });
     }
 
-    private CompletionStage<Void> unpinLink(Cid link) {
+    /** Takes the nodes below one after another, because each holds its links. */
+    private CompletionStage<Void> unpinLinks(List<Cid> links, int level) {
+        Set<Cid> nodes = ConcurrentHashMap.newKeySet();
+        CompletionStage<Void> shards = each(links, link -> unpinShard(link, nodes));
+        return level == MAX_LEVELS ? shards : shards.thenCompose(v -> {
+            CompletionStage<Void> last = CompletableFuture.completedFuture(null);
+            for (Cid node : nodes) {
+                last = last.thenCompose(done -> unpin(node, level + 1));
+            }
+            return last;
+        });
+    }
+
+    /** @param nodes collects the links that are nodes, not shards */
+    private CompletionStage<Void> unpinShard(Cid link, Set<Cid> nodes) {
         return pinning.find(link).thenCompose(found -> switch (found.map(Pin::type).orElse(PinType.BAD)) {
             case SHARD -> remove(link);
-            case CLUSTER_DAG -> unpin(link);
+            case CLUSTER_DAG -> {
+                nodes.add(link);
+                yield CompletableFuture.completedFuture(null);
+            }
             case DATA, META, BAD -> CompletableFuture.completedFuture(null);
         });
     }
