@@ -90,11 +90,14 @@ final class PinStatusReader {
         if (!tracker.isOpen()) {
             return CompletableFuture.failedFuture(PagedFeed.stopped());
         }
-        if (known != null && known.active()) {
+        if (known != null && known.active() && !known.lacksPin()) {
             return CompletableFuture.completedFuture(known.info(null, tracker.self));
         }
         Pin nothing = Pin.of(cid, PinOptions.DEFAULT);
         return tracker.state.call(s -> CompletableFuture.completedFuture(s.get(cid))).handle((pin, e) -> {
+            if (known != null && known.active()) {
+                return CompletableFuture.completedStage(known.info(e == null ? pin.orElse(null) : null, tracker.self));
+            }
             if (e != null) {
                 return CompletableFuture.<PinInfo>completedStage(
                         tracker.info(nothing, TrackerStatus.CLUSTER_ERROR, tracker.clock.instant(), QueueTracker.text(e)));

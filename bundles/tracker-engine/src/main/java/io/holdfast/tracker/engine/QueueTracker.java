@@ -359,4 +359,9 @@ public abstract class QueueTracker implements PinTracker, MetricSource, AutoClos
         Throwable cause = e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
         return cause instanceof ClusterException ? cause.getMessage() : cause.toString();
     }
+
+    /** The status for clients. May read the State. */
+    protected final PinInfo described(TrackedPin known) {
+        return known.info(known.lacksPin() ? state.get(s -> s.get(known.cid())).orElse(null) : null, self);
+    }
 }

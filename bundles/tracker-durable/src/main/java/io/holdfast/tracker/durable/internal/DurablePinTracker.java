@@ -337,9 +337,4 @@ public final class DurablePinTracker extends QueueTracker {
         return status == TrackerStatus.UNPIN_QUEUED || status == TrackerStatus.UNPINNING || status == TrackerStatus.UNPIN_ERROR
                 || status == TrackerStatus.UNPINNED;
     }
-
-    private PinInfo described(TrackedPin known) {
-        boolean here = known.pin() != null || known.isUnpin();
-        return known.info(here ? null : state.get(s -> s.get(known.cid())).orElse(null), self);
-    }
 }

@@ -1,11 +1,13 @@
 package io.holdfast.tracker.engine.operation;
 
 import io.holdfast.model.ClusterException;
+import io.holdfast.model.Pin;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.ipfs.RepoCapacity;
 import io.holdfast.spi.metric.MetricSink;
 import io.holdfast.spi.part.Lease;
 import io.holdfast.spi.part.Part;
+import io.holdfast.spi.state.State;
 import io.holdfast.tracker.engine.daemon.DaemonAvailability;
 import io.holdfast.tracker.engine.daemon.DaemonSpace;
 import io.holdfast.tracker.engine.operation.PinOperation.Kind;
@@ -32,6 +34,7 @@ import java.util.concurrent.atomic.LongAdder;
 public final class OperationRunner implements AutoCloseable {
     private final OperationTracker operations;
     private final Part<IpfsConnector> ipfs;
+    private final Part<State> state;
     private final Clock clock;
     private final ScheduledExecutorService timer;
     private final int maxPins;
@@ -58,6 +61,7 @@ public final class OperationRunner implements AutoCloseable {
     public OperationRunner(OperationTracker operations, TrackerSetup setup, int maxUnpins, boolean waitsForDaemon) {
         this.operations = operations;
         this.ipfs = setup.parts().part(IpfsConnector.class);
+        this.state = setup.parts().part(State.class);
         this.clock = setup.steady();
         this.timer = setup.timer();
         this.maxPins = setup.queueLimits().concurrentPins();
@@ -192,11 +196,20 @@ public final class OperationRunner implements AutoCloseable {
     }
 
     private void ask(DaemonCall call) {
+        HeldPin held = call.operation.held;
+        if (held.isWhole() || call.operation.kind() != Kind.PIN) {
+            ask(call, held.pin());
+        } else {
+            held.restore(state).thenAccept(pin -> ask(call, pin));
+        }
+    }
+
+    private void ask(DaemonCall call, Pin pin) {
         ipfs.lease().whenComplete((lease, e) -> {
             if (e != null) {
                 noConnector(call, e);
             } else if (take(call, lease)) {
-                run(call, lease);
+                run(call, pin, lease);
             } else {
                 lease.close();
             }
@@ -213,14 +226,14 @@ public final class OperationRunner implements AutoCloseable {
         }
     }
 
-    private void run(DaemonCall call, Lease<IpfsConnector> lease) {
+    private void run(DaemonCall call, Pin pin, Lease<IpfsConnector> lease) {
         CompletableFuture<Void> answer;
         Duration bound = Duration.ZERO;
         try {
             IpfsConnector connector = lease.service();
             if (call.operation.kind() == Kind.PIN) {
                 bound = connector.pinTimeout();
-                answer = connector.pin(call.operation.pin(), n -> progressed(call, n));
+                answer = connector.pin(pin, n -> progressed(call, n));
             } else {
                 answer = connector.unpin(call.operation.cid());
             }

@@ -12,7 +12,6 @@ import io.holdfast.tracker.engine.setup.QueueLimits;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -98,7 +97,7 @@ public final class OperationTracker {
     }
 
     private void count(PinOperation op, int change) {
-        int room = change * (int) (1 + HeapSize.of(op.pin) / BYTES_PER_OPERATION);
+        int room = change * (int) (1 + HeapSize.of(op.pin()) / BYTES_PER_OPERATION);
         if (op.kind() == Kind.PIN) {
             pins += room;
         } else {
@@ -141,7 +140,7 @@ public final class OperationTracker {
         DaemonCall stale;
         synchronized (lock) {
             touch(pin.cid());
-            stale = replace(kind, pin, -1, 0);
+            stale = replace(kind, HeldPin.of(pin), -1, 0);
         }
         finish(stale);
     }
@@ -159,7 +158,7 @@ public final class OperationTracker {
             if (watch.isStale(pin.cid())) {
                 return false;
             }
-            stale = replace(kind, pin, attempts, due);
+            stale = replace(kind, HeldPin.of(pin), attempts, due);
         }
         finish(stale);
         return true;
@@ -168,7 +167,7 @@ public final class OperationTracker {
     /** Hands in again what has ended, because it did not last. Under the lock, when nothing was handed in since. */
     void redo(PinOperation op) {
         touch(op.cid());
-        replace(op.kind(), op.pin(), 0, 0);
+        replace(op.kind(), op.held, 0, 0);
     }
 
     /** Runs this while no operation changes. */
@@ -193,7 +192,7 @@ public final class OperationTracker {
     /** Notes an end that was learned, not worked for. Only inside {@link #ifIdle}. */
     public void settle(Kind kind, Phase phase, Pin pin, String error) {
         PinOperation old = table.get(pin.cid());
-        PinOperation op = new PinOperation(kind, pin, old == null ? 0 : old.attempts, 0, clock.instant());
+        PinOperation op = new PinOperation(kind, HeldPin.of(pin), old == null ? 0 : old.attempts, 0, clock.instant());
         op.error = error;
         op.phase = phase;
         table.put(op);
@@ -207,19 +206,20 @@ public final class OperationTracker {
     }
 
     // under the lock; the call returned is to be cancelled outside of it
-    private DaemonCall replace(Kind kind, Pin pin, int attempts, long due) {
+    private DaemonCall replace(Kind kind, HeldPin held, int attempts, long due) {
+        Pin pin = held.pin();
         PinOperation old = table.get(pin.cid());
         if (old != null && old.kind() == kind && old.isActive()) {
-            boolean sameWork = old.phase == Phase.QUEUED || kind != Kind.PIN || sameWork(old.pin, pin);
+            boolean sameWork = old.phase == Phase.QUEUED || kind != Kind.PIN || old.held.isSameWork(held);
             count(old, -1);
-            old.pin = pin;
+            old.held = held;
             count(old, 1);
             if (sameWork) {
                 return null;
             }
         }
         int before = attempts >= 0 ? attempts : old != null && old.kind() == kind ? old.attempts : 0;
-        PinOperation op = new PinOperation(kind, pin, before, due, clock.instant());
+        PinOperation op = new PinOperation(kind, held, before, due, clock.instant());
         cancelledCalls.replaced(pin.cid());
         DaemonCall stale = old == null ? null : drop(old);
         if (kind == Kind.SHARDED) {
@@ -242,7 +242,7 @@ public final class OperationTracker {
 
     private void enqueue(PinOperation op) {
         op.priority = op.kind() == Kind.PIN && op.attempts <= limits.priorityRetries()
-                && clock.instant().isBefore(op.pin.timestamp().plus(limits.priorityAge()));
+                && clock.instant().isBefore(op.pin().timestamp().plus(limits.priorityAge()));
         OperationQueue queue = queueOf(op);
         if (queue.size() + store.waiting(op.kind() == Kind.PIN) >= limits.maxQueue()) {
             op.error = FULL;
@@ -357,11 +357,5 @@ public final class OperationTracker {
     /** Takes an operation that ended out of the table. Only inside {@link #ifIdle}. */
     public void forget(Cid cid) {
         table.remove(cid);
-    }
-
-    private static boolean sameWork(Pin a, Pin b) {
-        return a.maxDepth() == b.maxDepth()
-                && Objects.equals(a.options().origins(), b.options().origins())
-                && Objects.equals(a.options().pinUpdate(), b.options().pinUpdate());
     }
 }

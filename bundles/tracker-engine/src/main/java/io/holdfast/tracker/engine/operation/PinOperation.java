@@ -28,7 +28,7 @@ public final class PinOperation {
 
     private final Cid cid;
     private final Kind kind;
-    volatile Pin pin;
+    volatile HeldPin held;
     volatile Phase phase = Phase.QUEUED;
     volatile Instant since;
     volatile String error = "";
@@ -46,10 +46,10 @@ public final class PinOperation {
     /** The call to the daemon that runs for it, if any. */
     DaemonCall call;
 
-    PinOperation(Kind kind, Pin pin, int attempts, long due, Instant since) {
-        this.cid = pin.cid();
+    PinOperation(Kind kind, HeldPin held, int attempts, long due, Instant since) {
+        this.cid = held.pin().cid();
         this.kind = kind;
-        this.pin = pin;
+        this.held = held;
         this.attempts = attempts;
         this.due = due;
         this.since = since;
@@ -63,8 +63,9 @@ public final class PinOperation {
         return kind;
     }
 
+    /** A large pin lacks its name, metadata and origins here. */
     public Pin pin() {
-        return pin;
+        return held.pin();
     }
 
     public Phase phase() {
@@ -119,7 +120,8 @@ public final class PinOperation {
     }
 
     TrackedPin known() {
-        return new TrackedPin(cid, kind == Kind.UNPIN ? null : pin, status(), pin.maxDepth(), since, attempts, error, priority, isActive(),
-                0);
+        HeldPin now = held;
+        Pin shown = kind == Kind.UNPIN || !now.isWhole() ? null : now.pin();
+        return new TrackedPin(cid, shown, status(), now.pin().maxDepth(), since, attempts, error, priority, isActive(), 0);
     }
 }

@@ -33,6 +33,11 @@ public record TrackedPin(Cid cid, Pin pin, TrackerStatus status, int depth, Inst
         return PinInfo.of(p, self, new PinInfoShort("", null, null, status, since, error, shown, priority));
     }
 
+    /** Whether {@link #info} needs the pin from the State. */
+    public boolean lacksPin() {
+        return pin == null && !isUnpin();
+    }
+
     /** The same with this error. */
     public TrackedPin withError(String text) {
         return text.isEmpty() ? this : new TrackedPin(cid, pin, status, depth, since, attempts, text, priority, active, due);

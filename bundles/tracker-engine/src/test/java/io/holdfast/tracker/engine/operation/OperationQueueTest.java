@@ -12,7 +12,8 @@ class OperationQueueTest {
     private final OperationQueue queue = new OperationQueue();
 
     private static PinOperation op(int n) {
-        return new PinOperation(PinOperation.Kind.PIN, Pin.of(PinTrackerFixture.cid(n), PinOptions.DEFAULT), 0, 0, Instant.EPOCH);
+        return new PinOperation(PinOperation.Kind.PIN, HeldPin.of(Pin.of(PinTrackerFixture.cid(n), PinOptions.DEFAULT)),
+                0, 0, Instant.EPOCH);
     }
 
     @Test

@@ -107,7 +107,7 @@ public final class MapPinTracker extends QueueTracker {
     @Override
     protected Feed<PinInfo> troubled() {
         return new PagedFeed<>(new StatusListing((after, max) -> operations.troubledAfter(after, max).stream().map(operations::known).toList(),
-                StatusFilter.ALL, k -> k.info(null, self)), io);
+                StatusFilter.ALL, this::described), io);
     }
 
     @Override
@@ -125,6 +125,6 @@ public final class MapPinTracker extends QueueTracker {
         if (!reconciled) {
             return new PagedFeed<>(PinsetListing.of(state, self, this::knownAfter, this::known, query), io);
         }
-        return listed(new StatusListing(this::knownAfter, query.statuses(), k -> k.info(null, self)).from(query.after()), query);
+        return listed(new StatusListing(this::knownAfter, query.statuses(), this::described).from(query.after()), query);
     }
 }

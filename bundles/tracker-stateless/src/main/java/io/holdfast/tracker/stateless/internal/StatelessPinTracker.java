@@ -103,7 +103,7 @@ public final class StatelessPinTracker extends QueueTracker {
     public Feed<PinInfo> statusAll(StatusQuery query) {
         StatusFilter filter = query.statuses();
         if (!filter.isAll() && (filter.bits() & ASK_PINSET) == 0) {
-            return listed(new StatusListing(this::knownAfter, filter, k -> k.info(null, self)).from(query.after()), query);
+            return listed(new StatusListing(this::knownAfter, filter, this::described).from(query.after()), query);
         }
         boolean ask = filter.isAll() || (filter.bits() & ASK_DAEMON) != 0;
         return listed(new DaemonListing(state, ask ? ipfs : null, folder, self, this::knownAfter, filter), query);
