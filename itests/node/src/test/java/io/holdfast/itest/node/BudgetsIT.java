@@ -93,7 +93,7 @@ class BudgetsIT {
         open(200, node.gateway(), head("GET /ipfs/" + small));
         assertThat(statuses(clients)).containsOnly(200);
         String rest = "hello\r\n--x--\r\n";
-        List<RawHttp> others = open(64, node.rest(), upload("", PART.length() + rest.length()) + PART);
+        List<RawHttp> others = open(300, node.rest(), upload("", PART.length() + rest.length()) + PART);
         for (RawHttp upload : others) {
             upload.send(rest);
         }

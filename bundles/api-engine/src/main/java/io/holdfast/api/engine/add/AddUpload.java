@@ -23,6 +23,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class AddUpload implements ReadListener {
     private static final int BUFFER = 64 * 1024;
+    /** A body of unknown length pays for this many bytes at first, which covers its input buffer. It pays for more when they arrive. */
+    private static final int ASSUMED_LENGTH = 8 * 1024;
     private static final int MAX_TARGET = 4096;
     /** Lines that the client has not taken: above this the body is not read on. */
     private static final long MAX_PENDING = 64 << 10;
@@ -35,7 +37,9 @@ public final class AddUpload implements ReadListener {
     private volatile AddedOutput heldLine;
     private final MultipartParser parser;
     private final Timer timer;
-    private final byte[] buffer = new byte[BUFFER];
+    private final UploadCost cost;
+    private final long expectedBytes;
+    private final byte[] buffer;
     private final AtomicInteger work = new AtomicInteger();
     private ServletInputStream in;
     private Discard discard;
@@ -43,6 +47,7 @@ public final class AddUpload implements ReadListener {
     private Entry entry;
     private ByteArrayOutputStream target;
     private long entries;
+    private long receivedBytes;
     /** Input must not be touched: a stage, the client or the container will call back. */
     private volatile boolean busy;
     private volatile boolean waiting;
@@ -56,11 +61,15 @@ public final class AddUpload implements ReadListener {
         this.parser = new MultipartParser(boundary);
         this.answer = new AddAnswer(exchange, query.stream(), writer);
         this.timer = timer;
+        this.cost = new UploadCost(query.params());
+        long length = exchange.request.getContentLengthLong();
+        this.expectedBytes = length > 0 ? length : ASSUMED_LENGTH;
+        this.buffer = new byte[length > 0 ? (int) Math.min(length, BUFFER) : BUFFER];
     }
 
     /** @throws ClusterException when the cluster refuses the parameters or the node is busy; nothing has been read then */
     public void start(Cluster cluster) {
-        exchange.reserve(UploadCost.of(query.params()));
+        exchange.reserve(cost.of(expectedBytes));
         adder = cluster.add(query.params(), query.rootOnly() ? line -> heldLine = line : answer::line);
         adder.paceOutput(() -> answer.pending() > MAX_PENDING ? answer.taken() : NOTHING);
         exchange.done.whenComplete((r, e) -> adder.close());
@@ -175,6 +184,10 @@ public final class AddUpload implements ReadListener {
         if (n < 0) {
             inputEnded = true;
         } else {
+            receivedBytes += n;
+            if (receivedBytes > expectedBytes) {
+                exchange.reserve(cost.of(receivedBytes));
+            }
             parser.feed(buffer, 0, n);
         }
         return true;
