@@ -16,8 +16,8 @@ import java.util.concurrent.TimeoutException;
 
 /** A call of a method of another peer. */
 final class ClientCall<A, R> {
-    /** A garbage collection tells of each block that it removed. */
-    static final int MAX_REPLY = 64 * 1024 * 1024;
+    /** A garbage collection tells of each block that it removed. Decoding takes several times the size of a reply. */
+    static final int MAX_REPLY = (int) Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 12);
     private static final byte[] NIL = {(byte) 0xc0};
 
     private final String what;

@@ -99,7 +99,7 @@ final class Incoming {
             from = 0;
         }
         if (bytes.length - to < n) {
-            bytes = Arrays.copyOf(bytes, Math.max(to + n, Math.min(bytes.length * 2, Integer.MAX_VALUE / 2)));
+            bytes = Arrays.copyOf(bytes, Math.max(to + n, Math.min(bytes.length * 2, ClientCall.MAX_REPLY + CHUNK)));
         }
         more.get(bytes, to, n);
         to += n;
