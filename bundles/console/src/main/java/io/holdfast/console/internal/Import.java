@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Import {
     private static final int BATCH = 1024;
+    private static final int BATCH_BYTES = 512 << 10;
     private static final int MOST_BATCHES = 4;
     private static final int BUFFER = 1 << 16;
     private static final int MOST_BYTES = 1 << 20;
@@ -41,6 +42,7 @@ final class Import {
     private List<Line> read = new ArrayList<>();
     // how many pins need so many peers, of those that need more than one
     private final NavigableMap<Integer, Long> wanted = new TreeMap<>();
+    private long readBytes;
     private long imported;
     private long failed;
 
@@ -83,7 +85,7 @@ final class Import {
                 count += n;
                 text.feed(buffer, n);
                 while (text.next(this::read)) {
-                    if (read.size() >= BATCH) {
+                    if (read.size() >= BATCH || readBytes >= BATCH_BYTES) {
                         submit();
                         progress.at(imported, (double) count / size);
                     }
@@ -115,6 +117,7 @@ final class Import {
             Pin pin = PinsetText.pin(bytes, from, length);
             if (pin != null) {
                 read.add(new Line(number, changes.apply(pin)));
+                readBytes += length;
             }
         } catch (IllegalArgumentException e) {
             failed(number, e.getMessage());
@@ -142,6 +145,7 @@ final class Import {
     private void submit() {
         Waiting.checkCancelled();
         List<Line> batch = read;
+        readBytes = 0;
         read = new ArrayList<>();
         if (!batch.isEmpty()) {
             underWay.add(new Batch(batch, cluster.pinAll(batch.stream().map(Line::pin).toList())));

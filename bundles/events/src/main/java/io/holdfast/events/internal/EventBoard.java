@@ -33,6 +33,8 @@ public final class EventBoard implements Events, EventListener, PinsetListener, 
     /** Some megabytes at most. */
     private static final int KEPT = 1 << 14;
     private static final int MOST_READERS = 1000;
+    /** In characters. The name of a pin can have a megabyte. */
+    private static final int MAX_NAME = 512;
 
     private final Clock clock;
     private final Ids ids;
@@ -82,7 +84,14 @@ public final class EventBoard implements Events, EventListener, PinsetListener, 
     }
 
     private static Map<String, String> named(String name) {
-        return name == null || name.isEmpty() ? Map.of() : Map.of("name", name);
+        return name == null || name.isEmpty() ? Map.of() : Map.of("name", shortened(name));
+    }
+
+    private static String shortened(String name) {
+        if (name.length() <= MAX_NAME) {
+            return name;
+        }
+        return name.substring(0, Character.isLowSurrogate(name.charAt(MAX_NAME)) ? MAX_NAME - 1 : MAX_NAME) + "...";
     }
 
     @Override

@@ -17,7 +17,6 @@ import io.holdfast.spi.state.PinChange;
 import io.holdfast.spi.stream.Feed;
 import io.holdfast.testkit.state.TestPins;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -219,5 +218,12 @@ class EventBoardTest {
             assertThat(disorder).isEmpty();
         }
         assertThat(done.await(60, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @Test
+    void keepsOnlyTheStartOfALongName() {
+        board.applied(List.of(PinChange.put(Pin.of(A, PinOptions.DEFAULT.withName("n".repeat(1 << 20))))));
+
+        assertThat(board.last(EventFilter.ALL, 1).get(0).event().about()).containsEntry("name", "n".repeat(512) + "...");
     }
 }

@@ -4,6 +4,7 @@ import io.holdfast.model.ClusterException;
 import io.holdfast.spi.state.State;
 import io.holdfast.spi.store.OrderedStore;
 import io.holdfast.spi.store.WriteBatch;
+import io.holdfast.spi.stream.HeapSize;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
@@ -29,9 +30,11 @@ final class RecordCopy {
         if (records.isPresent()) {
             try (OrderedStore.Snapshot all = records.get();
                     OrderedStore.Cursor rest = all.range(cursor == null ? null : Arrays.copyOf(cursor, cursor.length + 1), null)) {
-                while (batch.changes().size() < chunk && rest.next()) {
+                for (long bytes = 0; batch.changes().size() < chunk && bytes < HeapSize.BATCH && rest.next();) {
                     cursor = rest.key();
-                    batch.put(cursor, rest.value());
+                    byte[] value = rest.value();
+                    batch.put(cursor, value);
+                    bytes += value.length;
                 }
             } catch (IOException e) {
                 throw new ClusterException.Internal("copying the records beside the pins: " + e.getMessage(), e);

@@ -1,9 +1,11 @@
 package io.holdfast.parts.internal;
 
 import io.holdfast.model.Cid;
+import io.holdfast.model.Pin;
 import io.holdfast.spi.state.PinChange;
 import io.holdfast.spi.state.State;
 import io.holdfast.spi.store.WriteBatch;
+import io.holdfast.spi.stream.HeapSize;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,8 +106,10 @@ final class StateMigration {
     private List<PinChange> nextPins() {
         List<PinChange> pins = new ArrayList<>(CHUNK);
         try (State.Pins all = from.list(cursor)) {
-            while (pins.size() < CHUNK && all.next()) {
-                pins.add(PinChange.put(all.pin()));
+            for (long bytes = 0; pins.size() < CHUNK && bytes < HeapSize.BATCH && all.next();) {
+                Pin pin = all.pin();
+                pins.add(PinChange.put(pin));
+                bytes += HeapSize.of(pin);
             }
         }
         cursor = pins.isEmpty() ? cursor : pins.get(pins.size() - 1).cid();

@@ -9,6 +9,7 @@ import io.holdfast.spi.request.RequestEdit;
 import io.holdfast.spi.state.PinChange;
 import io.holdfast.spi.state.State;
 import io.holdfast.spi.store.WriteBatch;
+import io.holdfast.spi.stream.HeapSize;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class PinsetWriter implements AutoCloseable {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+    /** A short command can move a large pin, so the size of a batch of commands does not bound its pins. */
+    private static final long MAX_MOVED_BYTES = 8 << 20;
 
     private final State state;
     private final Consumer<List<PinChange>> told;
@@ -35,6 +38,7 @@ public final class PinsetWriter implements AutoCloseable {
     private final Map<Cid, PinChange> latest = new HashMap<>();
     private WriteBatch records = new WriteBatch();
     private long position;
+    private long movedBytes;
     /** The requests as the State has them; null = not looked at since the last write. */
     private @Nullable PinRequests requests;
     private boolean hasRequests;
@@ -57,8 +61,14 @@ public final class PinsetWriter implements AutoCloseable {
 
     /** Moves a pin if it is still where it was seen. */
     public void add(Reallocation move, long at) {
-        pin(move.cid()).flatMap(move::of).map(PinChange::put).ifPresent(this::put);
+        pin(move.cid()).flatMap(move::of).ifPresent(moved -> {
+            put(PinChange.put(moved));
+            movedBytes += HeapSize.of(moved);
+        });
         position = at;
+        if (movedBytes > MAX_MOVED_BYTES) {
+            write(false);
+        }
     }
 
     /** Changes the requests. @throws ClusterException.NotReady if the State keeps none */
@@ -116,6 +126,7 @@ public final class PinsetWriter implements AutoCloseable {
         state.apply(changes, records, position, sync);
         pins = new ArrayList<>();
         latest.clear();
+        movedBytes = 0;
         records = new WriteBatch();
         if (!changes.isEmpty()) {
             told.accept(changes);

@@ -20,6 +20,7 @@ public final class HeapSize {
     public static final long BATCH = 512 << 10;
     private static final int VALUE = 384;
     private static final int ENTRY = 144;
+    private static final int PROTOCOL = 40;
 
     private HeapSize() {}
 
@@ -51,7 +52,8 @@ public final class HeapSize {
         }
         if (origins != null) {
             for (Multiaddr origin : origins) {
-                bytes += ENTRY + origin.toBytes().length;
+                // an address keeps its bytes and its text
+                bytes += ENTRY + 3L * origin.toBytes().length + (long) PROTOCOL * origin.protocols().size();
             }
         }
         return bytes;

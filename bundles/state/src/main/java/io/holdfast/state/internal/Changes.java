@@ -5,6 +5,7 @@ import io.holdfast.model.Pin;
 import io.holdfast.model.PinProto;
 import io.holdfast.spi.state.ChangedPin;
 import io.holdfast.spi.state.PinChange;
+import io.holdfast.spi.store.OrderedStore;
 import io.holdfast.spi.store.WriteBatch;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,11 +18,17 @@ import java.util.TreeSet;
 
 /** Changes of the pinset as changes of the store: pins and their index, and the records beside them. The store only knows how it was before all of them. */
 final class Changes {
+    /** Each stored pin may be large. */
+    private static final int PINS_PER_READ = 16;
+    /** A batch of this many keys takes no further deletions of metadata keys. */
+    private static final int MAX_KEYS = 50_000;
+
     private final PinValues pins;
     private final Standing before;
     private final WriteBatch batch = new WriteBatch();
     private final Map<Cid, PinChange> last = new HashMap<>();
     private final List<ChangedPin> feed = new ArrayList<>();
+    private final List<Cid> withStaleKeys = new ArrayList<>();
     private long growth;
 
     /** @param before how far the store is indexed: what is further on gets its keys when the index comes there */
@@ -31,9 +38,12 @@ final class Changes {
     }
 
     void add(List<PinChange> changes) throws IOException {
-        List<byte[]> values = pins.beforeChange(changes.stream().map(PinChange::cid).toList());
-        for (int i = 0; i < changes.size(); i++) {
-            add(changes.get(i), values.get(i));
+        for (int from = 0; from < changes.size(); from += PINS_PER_READ) {
+            List<PinChange> some = changes.subList(from, Math.min(changes.size(), from + PINS_PER_READ));
+            List<byte[]> values = pins.beforeChange(some.stream().map(PinChange::cid).toList());
+            for (int i = 0; i < some.size(); i++) {
+                add(some.get(i), values.get(i));
+            }
         }
     }
 
@@ -46,6 +56,10 @@ final class Changes {
         boolean wasThere = earlier != null ? !earlier.isRemoval() : value != null;
         Pin old = earlier != null ? earlier.pin() : read(change.cid(), value);
         feed.add(ChangedPin.of(change.cid(), old));
+        if (earlier == null && old != null && batch.changes().size() >= MAX_KEYS) {
+            withStaleKeys.add(change.cid());
+            old = old.withOptions(old.options().withMetadata(null));
+        }
         if (change.isRemoval()) {
             batch.delete(key);
         } else {
@@ -90,6 +104,27 @@ final class Changes {
         Set<byte[]> set = new TreeSet<>(Arrays::compareUnsigned);
         set.addAll(keys);
         return set;
+    }
+
+    boolean leavesStaleKeys() {
+        return !withStaleKeys.isEmpty();
+    }
+
+    /**
+     * Deletes the metadata keys that did not fit into the batch, after the batch was written. A crash may leave some behind. That is
+     * harmless, because a search checks each pin that the index names.
+     */
+    void deleteStaleKeys(OrderedStore.Snapshot beforeBatch, OrderedStore store) throws IOException {
+        for (Cid cid : withStaleKeys) {
+            Set<byte[]> stale = set(Index.keys(cid.toBytes(), beforeBatch.get(Keys.pin(cid))));
+            PinChange change = last.get(cid);
+            if (!change.isRemoval()) {
+                Index.keys(change.pin()).forEach(stale::remove);
+            }
+            WriteBatch deletions = new WriteBatch();
+            stale.forEach(deletions::delete);
+            store.write(deletions, false);
+        }
     }
 
     /** The pins that they change. */

@@ -16,6 +16,8 @@ import org.slf4j.LoggerFactory;
 final class IndexBuilder {
     private static final Logger LOG = LoggerFactory.getLogger(IndexBuilder.class);
     private static final long STOP_MS = 2000;
+    /** A page ends early at this many keys. One pin can have thousands. */
+    private static final int MAX_KEYS = 10_000;
 
     /** Indexes the next page. */
     interface Pages {
@@ -37,7 +39,7 @@ final class IndexBuilder {
         byte[] last = null;
         try (OrderedStore.Snapshot snapshot = store.snapshot();
                 OrderedStore.Cursor pins = snapshot.range(Keys.pinsAfterBytes(after), Keys.PINS_END)) {
-            for (int i = 0; i < page; i++) {
+            for (int i = 0; i < page && batch.changes().size() < MAX_KEYS; i++) {
                 if (!pins.next()) {
                     return null;
                 }

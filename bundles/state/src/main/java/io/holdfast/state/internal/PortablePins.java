@@ -3,6 +3,7 @@ package io.holdfast.state.internal;
 import io.holdfast.spi.state.PinsFile;
 import io.holdfast.spi.store.OrderedStore;
 import io.holdfast.spi.store.WriteBatch;
+import io.holdfast.spi.stream.HeapSize;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
@@ -17,6 +18,7 @@ final class PortablePins {
     private final OrderedStore store;
     private WriteBatch batch = new WriteBatch();
     private int batches;
+    private long batchBytes;
 
     private PortablePins(OrderedStore store) {
         this.store = store;
@@ -57,21 +59,23 @@ final class PortablePins {
             batch.put(Keys.pin(in.cid()), in.pin());
             Index.keys(in.cid(), in.pin()).forEach(key -> batch.put(key, Index.NOTHING));
             count++;
-            writeWhenFull();
+            writeWhenFull(in.pin().length);
         }
         Standing standing = Standing.indexed(position, count);
         if (in.records()) {
             standing = standing.withRecords();
             while (in.next()) {
                 batch.put(Keys.record(in.cid()), in.pin());
-                writeWhenFull();
+                writeWhenFull(in.pin().length);
             }
         }
         store.write(batch.put(Keys.STANDING, standing.encode()), true);
     }
 
-    private void writeWhenFull() throws IOException {
-        if (batch.changes().size() >= BATCH) {
+    private void writeWhenFull(int addedBytes) throws IOException {
+        batchBytes += addedBytes;
+        if (batch.changes().size() >= BATCH || batchBytes >= HeapSize.BATCH) {
+            batchBytes = 0;
             store.write(batch, ++batches % SYNC_EVERY == 0);
             batch = new WriteBatch();
         }

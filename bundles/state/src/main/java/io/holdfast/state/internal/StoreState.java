@@ -168,9 +168,12 @@ final class StoreState implements State, AutoCloseable {
                 records.changes().forEach(collected::add);
                 FeedEnd next = feed.add(collected.batch(), collected.feed(), position);
                 Standing moved = now.moved(position, now.count() + collected.growth());
-                write(collected.batch(), records.isEmpty() ? moved : moved.withRecords(), sync);
-                feed.written(next);
-                pins.changed(collected.cids());
+                try (OrderedStore.Snapshot before = collected.leavesStaleKeys() ? store.snapshot() : null) {
+                    write(collected.batch(), records.isEmpty() ? moved : moved.withRecords(), sync);
+                    feed.written(next);
+                    pins.changed(collected.cids());
+                    collected.deleteStaleKeys(before, store);
+                }
             } catch (IOException e) {
                 throw fail("applying changes", e);
             }

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
+import io.holdfast.model.Multiaddr;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinOptions;
 import io.holdfast.model.PinType;
 import io.holdfast.model.json.Json;
 import io.holdfast.testkit.api.RawHttp;
 import io.holdfast.testkit.api.RawHttp.Answer;
+import io.holdfast.testkit.node.TestNode;
 import io.holdfast.testkit.tracker.PinTrackerFixture;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -17,6 +19,7 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -268,5 +271,14 @@ class BulkTest {
             throw new AssertionError("the connection was left open", e);
         }
         assertThat(rest.cluster.pins.keySet()).containsExactly(cid(1));
+    }
+
+    @Test
+    void a_pin_with_too_many_origins_is_refused() throws Exception {
+        List<Multiaddr> origins = Collections.nCopies(4000, Multiaddr.tcp("127.0.0.1", 1).withPeer(TestNode.PEER));
+        String listed = origins.stream().map(origin -> "\"" + origin + "\"").collect(Collectors.joining(","));
+
+        assertThat(send("POST", "", "{\"cid\":\"" + cid(1) + "\",\"origins\":[" + listed + "]}\n").body())
+                .contains("found 12000 protocols, expected at most 10000");
     }
 }

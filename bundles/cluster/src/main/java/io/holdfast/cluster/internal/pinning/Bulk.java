@@ -42,6 +42,8 @@ public final class Bulk {
     private static final Duration PAUSE = Duration.ofMillis(20);
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
     private static final long IDLE_SECONDS = 10;
+    /** Each stored pin may be large. */
+    private static final int PINS_PER_READ = 16;
 
     private final Pinning pinning;
     private final Part<Consensus> consensus;
@@ -137,7 +139,7 @@ public final class Bulk {
         try {
             pinning.checkWritable();
             Judge<T> rules = judge.get();
-            judge(elements, cid, there(elements.stream().map(cid).filter(Objects::nonNull).toList()), rules, batch);
+            judge(elements, cid, rules, batch);
             handOver(batch);
         } catch (RuntimeException e) {
             batch.failRest(ClusterException.of(e));
@@ -153,12 +155,19 @@ public final class Bulk {
         return there;
     }
 
-    /** @param there the pins before all this; they become what this batch makes of them, which the State does not know yet */
-    private static <T> void judge(List<T> elements, Function<T, Cid> cid, Map<Cid, Pin> there, Judge<T> judge, BulkBatch batch) {
+    private <T> void judge(List<T> elements, Function<T, Cid> cid, Judge<T> judge, BulkBatch batch) {
+        Map<Cid, Pin> stored = Map.of();
+        // the State does not know the earlier changes of this batch yet
+        Map<Cid, Pin> changed = new HashMap<>();
         for (int i = 0; i < elements.size(); i++) {
+            if (i % PINS_PER_READ == 0) {
+                List<T> some = elements.subList(i, Math.min(elements.size(), i + PINS_PER_READ));
+                stored = there(some.stream().map(cid).filter(Objects::nonNull).toList());
+            }
             try {
-                PinChange change = judge.judge(elements.get(i), there.get(cid.apply(elements.get(i))));
-                there.put(change.cid(), change.pin());
+                Cid key = cid.apply(elements.get(i));
+                PinChange change = judge.judge(elements.get(i), changed.getOrDefault(key, stored.get(key)));
+                changed.put(change.cid(), change.pin());
                 batch.set(i, change);
             } catch (ClusterException e) {
                 batch.refuse(i, e);

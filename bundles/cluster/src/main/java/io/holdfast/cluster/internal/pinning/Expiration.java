@@ -208,6 +208,10 @@ public final class Expiration {
         if (e instanceof ClusterException.NotFound) {
             return false;
         }
+        if (e instanceof ClusterException.NotReady) {
+            LOG.debug("{} has expired, and its unpin is postponed: {}", cid, e.getMessage());
+            return true;
+        }
         LOG.warn("{} has expired but could not be unpinned: {}", cid, e.getMessage());
         return !(e instanceof ClusterException.Refused);
     }

@@ -47,6 +47,7 @@ public final class Pinning {
     private final Clock clock;
     private final Histogram latency = new Histogram();
     private final LongAdder failed = new LongAdder();
+    private final LargePinBudget largePins = new LargePinBudget(Runtime.getRuntime().maxMemory() / 12);
 
     public Pinning(PeerId self, Part<Consensus> consensus, Part<State> state, Allocations allocations, Additions additions,
             Supplier<ClusterConfig> config, Clock clock) {
@@ -76,7 +77,7 @@ public final class Pinning {
     }
 
     CompletionStage<Pin> submit(Pin pin) {
-        return timed(consensus.call(c -> c.pin(pin))).thenApply(v -> pin);
+        return largePins.holding(pin, () -> timed(consensus.call(c -> c.pin(pin))));
     }
 
     /** As {@link PinRules#prepare}. */
@@ -97,10 +98,13 @@ public final class Pinning {
         }
         return find(cid).thenCompose(found -> {
             Pin pin = removable(found.orElse(null));
-            CompletionStage<Void> parts = pin.type() == PinType.META && pin.reference() != null ? shards.unpin(pin.reference())
-                    : CompletableFuture.completedFuture(null);
-            return parts.thenCompose(v -> timed(consensus.call(c -> c.unpin(cid)))).thenApply(v -> pin);
+            return largePins.holding(pin, () -> unpinShards(pin).thenCompose(v -> timed(consensus.call(c -> c.unpin(cid)))));
         });
+    }
+
+    private CompletionStage<Void> unpinShards(Pin pin) {
+        boolean isSharded = pin.type() == PinType.META && pin.reference() != null;
+        return isSharded ? shards.unpin(pin.reference()) : CompletableFuture.completedFuture(null);
     }
 
     /**

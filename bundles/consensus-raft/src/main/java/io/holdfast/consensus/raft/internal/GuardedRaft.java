@@ -39,6 +39,7 @@ import org.slf4j.LoggerFactory;
 class GuardedRaft extends SnapshotRaft {
     private static final Logger LOG = LoggerFactory.getLogger(GuardedRaft.class);
     private static final int BATCH = 1_000;
+    private static final int BATCH_BYTES = 512 << 10;
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     // as leader: up to where each member's log is known to be this one's. As follower: up to where this log is the leader's
@@ -292,12 +293,14 @@ class GuardedRaft extends SnapshotRaft {
     /** The commands from here on, up to an entry of raft's own; empty when there is one here. */
     private List<LogEntry> batch(long from, long to) {
         List<LogEntry> batch = new ArrayList<>();
-        for (long i = from; i <= to && batch.size() < BATCH; i++) {
+        long bytes = 0;
+        for (long i = from; i <= to && batch.size() < BATCH && bytes < BATCH_BYTES; i++) {
             LogEntry entry = durable().get(i);
             if (entry.internal()) {
                 break;
             }
             batch.add(entry);
+            bytes += entry.length();
         }
         return batch;
     }

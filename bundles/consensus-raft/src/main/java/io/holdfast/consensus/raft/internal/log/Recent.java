@@ -5,7 +5,7 @@ import org.jgroups.protocols.raft.LogEntry;
 /** The latest entries, so that what was just appended need not be read back to be applied or sent. Bounded. */
 final class Recent {
     private static final int SLOTS = 1 << 12;
-    private static final int MOST_BYTES = 1 << 14;
+    private static final int MOST_BYTES = 1 << 11;
 
     private final LogEntry[] entries = new LogEntry[SLOTS];
     private final long[] indexes = new long[SLOTS];
