@@ -79,7 +79,7 @@ class ManyAddsTest {
     }
 
     private static Adder add(ImportOptions options, TestPart<IpfsConnector> ipfs, AddBudget budget) {
-        budget.began(options.chunkSize());
+        budget.began();
         CompletionStage<BlockStreamer> here = ipfs.lease().thenApply(lease ->
                 new BlockStreamer(List.of(TestNode.PEER), Map.of(TestNode.PEER, LocalTarget.open(lease, true).toCompletableFuture().join()), budget));
         return new ContentAdder((sink, listener) -> new Importer(options, sink, listener), options.chunkSize(), here, null, o -> { }, budget);
@@ -90,16 +90,23 @@ class ManyAddsTest {
         TestPart<IpfsConnector> ipfs = new TestPart<>();
         ipfs.set(slow());
         AddBudget budget = new AddBudget(1 << 20);
-        Adder first = add(ipfs, budget);
-        Adder second = add(ipfs, budget);
+        Adder first = halfway(ipfs, budget);
+        Adder second = halfway(ipfs, budget);
         assertThatThrownBy(() -> add(ipfs, budget)).isInstanceOf(ClusterException.NotReady.class).hasMessageContaining("2 uploads");
         first.close();
         first.close();
-        Adder third = add(ipfs, budget);
+        Adder third = halfway(ipfs, budget);
         assertThatThrownBy(() -> add(ipfs, budget)).isInstanceOf(ClusterException.NotReady.class);
         second.close();
         third.close();
         add(ipfs, budget).close();
+    }
+
+    private static Adder halfway(TestPart<IpfsConnector> ipfs, AddBudget budget) {
+        Adder adder = add(ipfs, budget);
+        adder.file("f");
+        adder.data(ByteBuffer.allocate(128 << 10));
+        return adder;
     }
 
     /** Gives each add that does not have to wait so many more pieces at the most. */

@@ -34,17 +34,22 @@ public final class AddBudget {
     }
 
     /** @throws ClusterException.NotReady when there are too many adds already */
-    public void began(int chunk) {
-        if (held.addAndGet(OVERHEAD + chunk) > memory) {
-            held.addAndGet(-OVERHEAD - chunk);
-            throw new ClusterException.NotReady(adds.get() + " uploads are under way, which is all that there is memory for: try again",
-                    RETRY);
-        }
+    public void began() {
+        reserve(OVERHEAD);
         adds.incrementAndGet();
     }
 
-    void ended(int chunk) {
-        held.addAndGet(-OVERHEAD - chunk);
+    /** Charges a part of an add's chunk, or throws {@link ClusterException.NotReady}. */
+    void reserve(long more) {
+        if (held.addAndGet(more) > memory) {
+            held.addAndGet(-more);
+            throw new ClusterException.NotReady(adds.get() + " uploads are under way, which is all that there is memory for: try again",
+                    RETRY);
+        }
+    }
+
+    void ended(long reserved) {
+        held.addAndGet(-OVERHEAD - reserved);
         if (adds.decrementAndGet() == 0) {
             spares.clear();
         }

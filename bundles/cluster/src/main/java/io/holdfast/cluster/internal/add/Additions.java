@@ -81,7 +81,7 @@ public final class Additions {
         ImportOptions options = AddOptions.of(params);
         boolean isCar = AddOptions.isCar(params);
         int chunk = isCar ? CarImporter.MAX_BLOCK : options.chunkSize();
-        budget.began(chunk);
+        budget.began();
         ContentAdder.ImporterFactory importers = isCar ? CarImporter::new : (sink, listener) -> new Importer(options, sink, listener);
         return new ContentAdder(importers, chunk, blocks.get(), new RootPins(params, pin), output, budget);
     }

@@ -32,6 +32,7 @@ public final class ContentAdder implements Adder {
     private BlockOutput blocks;
     private EntryAttributes attributes = EntryAttributes.NONE;
     private Supplier<CompletionStage<Void>> outputRoom = () -> CompletableFuture.completedFuture(null);
+    private long reserved;
     private boolean working;
     private boolean closed;
 
@@ -165,7 +166,10 @@ public final class ContentAdder implements Adder {
             int n = Math.min(stepBytes, bytes.remaining());
             ByteBuffer part = bytes.slice(bytes.position(), n);
             bytes.position(bytes.position() + n);
-            done = step(() -> importer.data(part)).toCompletableFuture();
+            done = step(() -> {
+                reserveFor(n);
+                importer.data(part);
+            }).toCompletableFuture();
         }
         return done;
     }
@@ -246,6 +250,16 @@ public final class ContentAdder implements Adder {
         return blocks.room(budget.window());
     }
 
+    /** The importer's buffer doubles as data arrives, up to one chunk. A small add therefore pays little. */
+    private synchronized void reserveFor(int dataBytes) {
+        requireOpen();
+        long more = Math.min(chunk - reserved, 2L * dataBytes);
+        if (more > 0) {
+            budget.reserve(more);
+            reserved += more;
+        }
+    }
+
     private synchronized void requireOpen() {
         if (closed) {
             throw new ClusterException.Refused("the add was given up");
@@ -285,7 +299,7 @@ public final class ContentAdder implements Adder {
         if (idle) {
             importer.close();
         }
-        budget.ended(chunk);
+        budget.ended(reserved);
         opening.thenAccept(BlockOutput::close);
     }
 }
