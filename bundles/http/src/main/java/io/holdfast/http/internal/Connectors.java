@@ -1,6 +1,7 @@
 package io.holdfast.http.internal;
 
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
@@ -17,6 +18,7 @@ import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.unixdomain.server.UnixDomainServerConnector;
+import org.eclipse.jetty.util.IO;
 import org.eclipse.jetty.util.thread.Scheduler;
 import org.jspecify.annotations.NullMarked;
 
@@ -84,9 +86,27 @@ final class Connectors {
         return socket;
     }
 
+    /** Interrupts no thread inside {@code accept}: the socket that it has just accepted would stay open, and its client would hang. */
     private static final class Port extends ServerConnector {
+        private final Object accepting = new Object();
+
         Port(Server server, ConnectionFactory... factories) {
             super(server, factories);
+        }
+
+        @Override
+        public void accept(int acceptor) throws IOException {
+            synchronized (accepting) {
+                super.accept(acceptor);
+            }
+        }
+
+        @Override
+        protected void interruptAcceptors() {
+            // Jetty has closed the port, so accept returns
+            synchronized (accepting) {
+                super.interruptAcceptors();
+            }
         }
 
         @Override
@@ -95,9 +115,32 @@ final class Connectors {
         }
     }
 
+    /** Stops accepting as {@link Port} does. */
     private static final class UnixSocket extends UnixDomainServerConnector {
+        private final Object accepting = new Object();
+
         UnixSocket(Server server, ConnectionFactory... factories) {
             super(server, factories);
+        }
+
+        @Override
+        protected void accept(int acceptor) throws IOException {
+            synchronized (accepting) {
+                super.accept(acceptor);
+            }
+        }
+
+        @Override
+        protected boolean handleAcceptFailure(Throwable failure) {
+            return !(failure instanceof ClosedChannelException) && super.handleAcceptFailure(failure);
+        }
+
+        @Override
+        protected void interruptAcceptors() {
+            IO.close((AutoCloseable) getTransport());
+            synchronized (accepting) {
+                super.interruptAcceptors();
+            }
         }
 
         @Override
