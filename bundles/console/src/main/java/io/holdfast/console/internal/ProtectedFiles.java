@@ -1,6 +1,7 @@
 package io.holdfast.console.internal;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.osgi.framework.InvalidSyntaxException;
@@ -27,6 +29,7 @@ final class ProtectedFiles {
     /** Entries of the data folder that may be links to another disk. */
     private static final List<String> LINKABLE = List.of("service.json", "state", "raft", "tracker", "blocks");
     private static final String TLS_KEY = "ssl_key_file";
+    private static final Pattern SECRETS = Pattern.compile("secret|private_key|basic_auth_credentials");
 
     private final List<Path> keys;
     private final List<Path> roots;
@@ -36,6 +39,10 @@ final class ProtectedFiles {
     /** @param tlsKeys paths, absolute or relative to the data folder */
     ProtectedFiles(Path data, List<String> tlsKeys) throws IOException {
         keys = existing(data, Stream.concat(Stream.of("identity.json"), tlsKeys.stream()).toList());
+        Path service = data.resolve("service.json");
+        if (Files.isReadable(service) && SECRETS.matcher(Files.readString(service, StandardCharsets.ISO_8859_1)).find()) {
+            keys.add(service);
+        }
         roots = existing(data, Stream.concat(Stream.of("."), LINKABLE.stream()).toList());
         for (Path root : roots) {
             collectInodes(root);
@@ -77,7 +84,7 @@ final class ProtectedFiles {
         if (attributes.isRegularFile() && keySizes.contains(attributes.size())) {
             for (Path key : keys) {
                 if (Files.mismatch(path, key) < 0) {
-                    throw refusal(path, "holds the node's private key (" + key + ")");
+                    throw refusal(path, "holds the node's private key or secret (" + key + ")");
                 }
             }
         }

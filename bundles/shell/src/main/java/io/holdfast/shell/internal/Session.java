@@ -13,9 +13,11 @@ import java.nio.channels.Channels;
 import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import org.apache.felix.service.command.CommandProcessor;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Converter;
+import org.apache.felix.service.command.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +54,7 @@ final class Session {
         try (CommandSession session = processor.createSession(nothing, out, err)) {
             // Holdfast's own commands are found without their scope, and before others of the same name
             session.put("SCOPE", "holdfast:*");
+            session.put("cd", (Function) Session::changeFolder);
             serve(session);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -110,11 +113,22 @@ final class Session {
             session.put(FOLDER_VARIABLE, folder.toFile());
             return folder;
         }
+        enterFolder(session);
+        return line.isBlank() ? null : session.execute(line);
+    }
+
+    /** Runs Gogo's {@code cd}, and applies it to the rest of the line. */
+    private static Object changeFolder(CommandSession session, List<Object> arguments) throws Exception {
+        Object folder = ((Function) session.get("felix:cd")).execute(session, arguments);
+        enterFolder(session);
+        return folder;
+    }
+
+    /** Wildcards and redirections use the session's own folder, which {@code cd} does not change. */
+    private static void enterFolder(CommandSession session) {
         if (session.get(FOLDER_VARIABLE) instanceof File folder) {
-            // for wildcards and redirections
             session.currentDir(folder.toPath());
         }
-        return line.isBlank() ? null : session.execute(line);
     }
 
     private void end(boolean ok) {

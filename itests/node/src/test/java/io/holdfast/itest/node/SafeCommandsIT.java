@@ -91,6 +91,25 @@ class SafeCommandsIT {
     }
 
     @Test
+    void addRefusesACopyOfTheConfiguration() {
+        assertThat(sh(1, "cp data/service.json copy.json; holdfast exec add copy.json")).contains("key or secret");
+    }
+
+    @Test
+    void aRedirectionFollowsACdOnTheSameLine() throws IOException {
+        Path outer = plant("keep");
+        sh(0, "mkdir inner; holdfast exec 'cd inner; id > keep'; test -s inner/keep");
+        assertThat(outer).hasContent("keep");
+    }
+
+    @Test
+    void theLogLinesOfACommandStayInTheLog() {
+        assertThat(sh(0, "holdfast exec 'felix:stop io.holdfast.allocator-balanced; felix:start io.holdfast.allocator-balanced'"))
+                .doesNotContain("Slot:");
+        node.awaitLog(BOUND, line -> line.contains("allocator: spread"));
+    }
+
+    @Test
     void anExportReplacesOnlyAnExport() {
         sh(0, "holdfast state export -f pins; holdfast state export -f pins; grep first pins");
         assertThat(sh(1, "holdfast state export -f data/identity.json")).contains("not an export");
