@@ -126,6 +126,7 @@ class MembershipIT {
         all(a, b, c);
         c.pin(SECOND);
         assertThat(c.node().stop()).isZero();
+        assertThat(String.join("\n", c.node().log())).contains("leaving the cluster").doesNotContain("could not leave");
         a.sees(a, b);
         c.start();
         assertThat(c.node().post("/pins/" + THIRD).body()).contains("by daemon --bootstrap");

@@ -1,11 +1,13 @@
 package io.holdfast.cluster.internal.members;
 
 import io.holdfast.model.ClusterException;
+import io.holdfast.model.PeerId;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.node.Node;
 import io.holdfast.spi.part.Part;
 import io.holdfast.spi.part.Parts;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -83,7 +85,7 @@ public final class LeaveOnShutdown implements SynchronousBundleListener {
 
     private void leave() {
         try {
-            consensus.call(this::leave).toCompletableFuture().get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+            consensus.call(c -> leave(c, node.id())).toCompletableFuture().get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             LOG.warn("leave_on_shutdown: this peer could not leave the cluster: {}", ClusterException.of(e.getCause()).getMessage());
         } catch (TimeoutException e) {
@@ -93,11 +95,13 @@ public final class LeaveOnShutdown implements SynchronousBundleListener {
         }
     }
 
-    private CompletionStage<Void> leave(Consensus c) {
-        if (!c.isReady() || c.peers().size() == 1) {
+    /** A member tries even if it is not ready, because an election or a catch-up can end within the limit. */
+    static CompletionStage<Void> leave(Consensus c, PeerId self) {
+        List<PeerId> members = c.peers();
+        if (members.size() == 1 || !members.contains(self)) {
             return CompletableFuture.completedFuture(null);
         }
         LOG.info("leave_on_shutdown: leaving the cluster");
-        return c.rmPeer(node.id());
+        return c.rmPeer(self);
     }
 }
