@@ -104,9 +104,8 @@ class SafeCommandsIT {
 
     @Test
     void theLogLinesOfACommandStayInTheLog() {
-        assertThat(sh(0, "holdfast exec 'felix:stop io.holdfast.allocator-balanced; felix:start io.holdfast.allocator-balanced'"))
-                .doesNotContain("Slot:");
-        node.awaitLog(BOUND, line -> line.contains("allocator: spread"));
+        assertThat(sh(0, "holdfast exec felix:stop io.holdfast.web")).doesNotContain("Slot:");
+        node.awaitLog(BOUND, line -> line.contains("io.holdfast.web") && line.contains("is leaving"));
     }
 
     @Test
