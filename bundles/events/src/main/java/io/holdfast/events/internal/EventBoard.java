@@ -35,6 +35,8 @@ public final class EventBoard implements Events, EventListener, PinsetListener, 
     private static final int MOST_READERS = 1000;
     /** In characters. The name of a pin can have a megabyte. */
     private static final int MAX_NAME = 512;
+    /** A ring full of the longest CIDs that a pin may have would take half of the heap. */
+    private static final int MAX_CID_BYTES = 1024;
 
     private final Clock clock;
     private final Ids ids;
@@ -71,14 +73,16 @@ public final class EventBoard implements Events, EventListener, PinsetListener, 
 
     @Override
     public void happened(Event event) {
-        ring.publish(event);
+        if (event.cid() == null || event.cid().size() <= MAX_CID_BYTES) {
+            ring.publish(event);
+        }
     }
 
     @Override
     public void applied(List<PinChange> changes) {
         Instant now = clock.instant();
         for (PinChange change : changes) {
-            ring.publish(change.isRemoval() ? new Event(EventKind.PIN_REMOVED, now, change.cid(), Map.of())
+            happened(change.isRemoval() ? new Event(EventKind.PIN_REMOVED, now, change.cid(), Map.of())
                     : new Event(EventKind.PIN_ADDED, now, change.cid(), named(change.pin().options().name())));
         }
     }

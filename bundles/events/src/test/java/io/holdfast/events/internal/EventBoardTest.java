@@ -221,6 +221,14 @@ class EventBoardTest {
     }
 
     @Test
+    void keepsNoEventWithAHugeCid() {
+        Cid huge = Cid.parse("f0155008010" + "00".repeat(2048));
+        board.applied(List.of(PinChange.put(Pin.of(huge, PinOptions.DEFAULT)), PinChange.put(Pin.of(A, PinOptions.DEFAULT))));
+
+        assertThat(board.last(EventFilter.ALL, 2)).extracting(told -> told.event().cid()).containsExactly(A);
+    }
+
+    @Test
     void keepsOnlyTheStartOfALongName() {
         board.applied(List.of(PinChange.put(Pin.of(A, PinOptions.DEFAULT.withName("n".repeat(1 << 20))))));
 
