@@ -84,6 +84,14 @@ public interface Consensus extends Peered {
         return Optional.empty();
     }
 
+    /**
+     * Says why this peer must keep its copy of this CID although its pinset does not ask for one, for example because the pinset may be
+     * wrong. The node asks before each unpin, and asks again later if there is a reason. Must be quick. By default there is no reason.
+     */
+    default Optional<String> reasonToKeep(Cid cid) {
+        return Optional.empty();
+    }
+
     /** Whether this peer may call what only trusted peers may. By default the members. Must not block. */
     default boolean isTrusted(PeerId peer) {
         return peers().contains(peer);

@@ -32,7 +32,11 @@ public enum EventKind {
      */
     GAP,
     /** Made for who is too slow, never published: so many events ({@code count}) were missed. */
-    LOST;
+    LOST,
+    /** This peer's copy of a pin has a missing or altered block: {@code error}. */
+    DAMAGE,
+    /** This peer's damaged copy of a pin is whole again. */
+    REPAIR;
 
     private final String text = name().toLowerCase(Locale.ROOT);
 

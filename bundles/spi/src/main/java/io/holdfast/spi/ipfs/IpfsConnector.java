@@ -40,6 +40,35 @@ public interface IpfsConnector {
      */
     CompletableFuture<Void> pin(Pin pin, LongConsumer progress);
 
+    /**
+     * Pins content whose blocks were just stored. Unlike {@link #pin}, it never looks for a block elsewhere, and it fails if a block is
+     * missing, even if the CID is pinned already. On success the blocks and the pin are durable and safe from garbage collection. The
+     * default calls {@link #pin}.
+     */
+    default CompletableFuture<Void> pinStored(Pin pin, LongConsumer progress) {
+        return pin(pin, progress);
+    }
+
+    /**
+     * Reads every block that this pin covers from the daemon's own storage, and checks its hash. Changes no pin, and fetches nothing. Fails
+     * if the result is unknown, for example because the daemon is unreachable. The default only asks for {@link #pinStatus}.
+     */
+    default CompletableFuture<Verification> verify(Pin pin, ReadPace pace) {
+        return pinStatus(pin.cid(), PinMode.ofDepth(pin.maxDepth()))
+                .thenApply(status -> status.isPinned(pin.maxDepth()) ? Verification.UNCHECKED : Verification.NOT_PINNED);
+    }
+
+    /**
+     * Replaces the missing and altered blocks of this pin with good ones from elsewhere, and pins it. The good blocks stay safe from garbage
+     * collection throughout, also if the repair fails or the process is killed: they may be the last ones. Fails if a block cannot be found.
+     * A retry is safe. The default calls {@link #pin}.
+     *
+     * @param progress as for {@link #pin}; blocks that are only checked count too
+     */
+    default CompletableFuture<Void> repair(Pin pin, LongConsumer progress) {
+        return pin(pin, progress);
+    }
+
     /** The pins under way and how far each is, in no order; empty when the daemon does not tell. */
     default List<PinProgress> pinsUnderWay() {
         return List.of();

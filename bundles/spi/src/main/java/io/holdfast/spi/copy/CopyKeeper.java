@@ -1,0 +1,81 @@
+package io.holdfast.spi.copy;
+
+import io.holdfast.model.Cid;
+import io.holdfast.model.PeerId;
+import io.holdfast.model.Pin;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.osgi.annotation.versioning.ProviderType;
+
+/**
+ * Protects the copies on a peer's IPFS daemon: it gives one up only against proof of others, verifies them, and has damaged ones repaired.
+ * Hold it through a {@link io.holdfast.spi.part.Part}. Thread-safe; never blocks.
+ *
+ * <p>Each call names the member to ask, which may be this peer. Failures are {@link io.holdfast.model.ClusterException}s:
+ * {@code NotReady} or {@code Indeterminate} if the member does not answer. A member of an older version has no keeper. It has no records
+ * and keeps no copies, and it refuses {@link #verify} and {@link #startScrub}. Every call is safe to repeat.
+ */
+@NullMarked
+@ProviderType
+public interface CopyKeeper {
+
+    /** The records of these CIDs, in their order. At most 1,000 CIDs. */
+    CompletionStage<List<CopyState>> states(PeerId peer, List<Cid> cids);
+
+    /** Up to {@code max} damaged copies, ordered by CID, after this one (null: from the first). An empty list is the end. */
+    CompletionStage<List<CopyState>> damaged(PeerId peer, @Nullable Cid after, int max);
+
+    /** As {@link #damaged}, for the copies that the peer keeps although the pinset no longer asks for them. */
+    CompletionStage<List<CopyState>> kept(PeerId peer, @Nullable Cid after, int max);
+
+    /** The number of damaged and kept copies, and the progress of the scrub. */
+    CompletionStage<KeeperStatus> status(PeerId peer);
+
+    /**
+     * Reads the peer's copy and checks each block. Damage revokes the status {@code pinned} and starts a repair. Completes with the new
+     * record; nothing is recorded if the peer has no copy. Fails with {@code NotFound} if the CID is not in the pinset.
+     */
+    CompletionStage<CopyState> verify(PeerId peer, Cid cid);
+
+    /** Begins to verify all copies of the peer now. Does nothing while such a pass runs. */
+    CompletionStage<Void> startScrub(PeerId peer);
+
+    /**
+     * Gives up kept copies without proof. This can destroy the last copy.
+     *
+     * @param cid null for all kept copies
+     * @return the number of copies
+     */
+    CompletionStage<Long> forceRelease(PeerId peer, @Nullable Cid cid);
+
+    /** Gives up the copies that only the trash's retention time keeps. Completes with their number. */
+    CompletionStage<Long> purge(PeerId peer);
+
+    /**
+     * Pins the blocks that an add has just stored on the peer, ahead of the tracker's queue. No unpin reaches them until {@link #settle},
+     * or until some minutes have passed.
+     *
+     * @param add a random number that identifies the add
+     * @return completes when the daemon holds the whole DAG durably; fails if it lacks a block
+     */
+    CompletionStage<Void> protect(PeerId peer, Pin pin, long add);
+
+    /**
+     * Ends the protection of an add whose commit has a known outcome. From then on the pinset decides.
+     *
+     * @param position a position of the State that includes the commit, if it was made
+     */
+    CompletionStage<Void> settle(PeerId peer, Cid cid, long add, long position);
+
+    /**
+     * Asks a peer that is leaving the cluster whether other members have confirmed all that it holds. The first call begins the check.
+     *
+     * @return why it must stay for now; empty if it may leave
+     */
+    CompletionStage<String> handOver(PeerId peer);
+
+    /** The rules for this peer's own daemon. Only {@link GuardedConnector} calls them. */
+    ConnectorGuard guard();
+}
