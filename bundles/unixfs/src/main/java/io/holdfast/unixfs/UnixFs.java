@@ -145,9 +145,13 @@ public final class UnixFs {
         });
     }
 
+    /** A link can be as large as a block, so a message names only short CIDs. */
+    static String quote(Cid cid) {
+        return cid.size() > MAX_QUOTED_CID ? "a CID of " + cid.size() + " bytes" : cid.toString();
+    }
+
     static MalformedBlockException unsupported(Cid cid) {
-        String name = cid.size() > MAX_QUOTED_CID ? "a CID of " + cid.size() + " bytes" : cid.toString();
-        return new MalformedBlockException("unsupported codec 0x" + Integer.toHexString(cid.codec()) + " of " + name
+        return new MalformedBlockException("unsupported codec 0x" + Integer.toHexString(cid.codec()) + " of " + quote(cid)
                 + ": expected raw, dag-pb, dag-cbor, dag-json, cbor or json");
     }
 }

@@ -12,6 +12,8 @@ import io.holdfast.model.PinMode;
 import io.holdfast.model.RepoGc;
 import io.holdfast.model.RepoStat;
 import io.holdfast.spi.ipfs.IpfsConnector;
+import io.holdfast.spi.ipfs.ReadPace;
+import io.holdfast.spi.ipfs.Verification;
 import io.holdfast.spi.stream.Feed;
 import io.holdfast.spi.stream.Feeds;
 import java.nio.ByteBuffer;
@@ -38,7 +40,7 @@ import java.util.function.Supplier;
  */
 public final class FakeIpfsConnector implements IpfsConnector {
     private final Map<Cid, PinMode> pins;
-    private final Map<Cid, ByteBuffer> blocks = new ConcurrentHashMap<>();
+    private final FakeBlocks blocks = new FakeBlocks();
     private final Map<Cid, ClusterException> failures = new ConcurrentHashMap<>();
     private final Set<Cid> held = ConcurrentHashMap.newKeySet();
     private final List<Running> running = new CopyOnWriteArrayList<>();
@@ -46,6 +48,8 @@ public final class FakeIpfsConnector implements IpfsConnector {
     private final List<Cid> started = Collections.synchronizedList(new ArrayList<>());
     private final AtomicInteger pinCalls = new AtomicInteger();
     private final AtomicInteger unpinCalls = new AtomicInteger();
+    private final AtomicInteger verifyCalls = new AtomicInteger();
+    private final AtomicInteger repairCalls = new AtomicInteger();
     private final AtomicInteger statusCalls = new AtomicInteger();
     private final AtomicInteger listCalls = new AtomicInteger();
     private final AtomicInteger cancelled = new AtomicInteger();
@@ -203,6 +207,19 @@ public final class FakeIpfsConnector implements IpfsConnector {
         return unpinCalls.get();
     }
 
+    public int verifyCalls() {
+        return verifyCalls.get();
+    }
+
+    public int repairCalls() {
+        return repairCalls.get();
+    }
+
+    /** Alters and deletes blocks. This also works for a CID that is pinned although its block was never put. */
+    public BlockFaults faults() {
+        return blocks;
+    }
+
     public int statusCalls() {
         return statusCalls.get();
     }
@@ -240,6 +257,36 @@ public final class FakeIpfsConnector implements IpfsConnector {
             return CompletableFuture.failedFuture(new ClusterException.NoSpace(full));
         }
         return work(pin.cid(), () -> pins.put(pin.cid(), mode), progress);
+    }
+
+    /** Counts as a call of {@link #pin} if all blocks were put. Only dag-pb blocks have links here. */
+    @Override
+    public CompletableFuture<Void> pinStored(Pin pin, LongConsumer progress) {
+        String problem = blocks.check(pin, true).problem();
+        return problem.isEmpty() || away ? pin(pin, progress) : CompletableFuture.failedFuture(new ClusterException.NotFound(problem));
+    }
+
+    /** A block that was never put counts as intact and empty, because {@link #pin} accepts it too. */
+    @Override
+    public CompletableFuture<Verification> verify(Pin pin, ReadPace pace) {
+        verifyCalls.incrementAndGet();
+        if (away || pins.get(pin.cid()) != PinMode.ofDepth(pin.maxDepth())) {
+            return answer(() -> Verification.NOT_PINNED);
+        }
+        FakeBlocks.Check check = blocks.check(pin, false);
+        CompletableFuture<Long> read = CompletableFuture.completedFuture(0L);
+        for (int size : check.sizes()) {
+            read = read.thenCompose(bytes -> pace.afterBlock(size).thenApply(v -> bytes + size));
+        }
+        return read.thenApply(bytes -> check.problem().isEmpty() ? Verification.intact(bytes) : Verification.damaged(bytes, check.problem()));
+    }
+
+    /** Counts as a call of {@link #pin} if {@link BlockFaults#offerElsewhere} has offered all bad blocks. */
+    @Override
+    public CompletableFuture<Void> repair(Pin pin, LongConsumer progress) {
+        repairCalls.incrementAndGet();
+        String problem = away ? "" : blocks.repair(pin);
+        return problem.isEmpty() ? pin(pin, progress) : CompletableFuture.failedFuture(new ClusterException.NotFound(problem));
     }
 
     @Override
@@ -420,9 +467,7 @@ public final class FakeIpfsConnector implements IpfsConnector {
 
     @Override
     public CompletableFuture<Void> putBlock(Cid cid, ByteBuffer data) {
-        byte[] copy = new byte[data.remaining()];
-        data.duplicate().get(copy);
-        blocks.put(cid, ByteBuffer.wrap(copy).asReadOnlyBuffer());
+        blocks.put(cid, data);
         return answer(() -> null);
     }
 

@@ -38,10 +38,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What every {@link IpfsConnector} does. Each test needs a daemon of its own, or one that is empty. */
-public abstract class IpfsConnectorContract {
+public abstract class IpfsConnectorContract extends StoredCopyClauses {
     private static final Set<PinMode> BOTH = EnumSet.allOf(PinMode.class);
 
     /** The connector under test, started, at a daemon that is there and holds no content of these tests. */
+    @Override
     protected abstract IpfsConnector connector();
 
     /** Whether blocks are really kept; a fake may pin what it has never seen. */
