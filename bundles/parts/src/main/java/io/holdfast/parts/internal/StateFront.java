@@ -9,6 +9,7 @@ import io.holdfast.spi.state.ChangeCursor;
 import io.holdfast.spi.state.ChangePage;
 import io.holdfast.spi.state.Checkpoint;
 import io.holdfast.spi.state.PinChange;
+import io.holdfast.spi.state.PinsetDigest;
 import io.holdfast.spi.state.State;
 import io.holdfast.spi.store.OrderedStore;
 import io.holdfast.spi.store.WriteBatch;
@@ -206,6 +207,18 @@ final class StateFront implements State {
     public Optional<ChangePage> changesAfter(ChangeCursor cursor, int max) {
         StateFront next = successor;
         return next == null ? target.changesAfter(cursor, max) : next.changesAfter(cursor, max);
+    }
+
+    @Override
+    public Optional<PinsetDigest> digest() {
+        StateFront next = successor;
+        return next == null ? target.digest() : next.digest();
+    }
+
+    @Override
+    public Optional<PinsetDigest> recomputeDigest() {
+        StateFront next = successor;
+        return next == null ? target.recomputeDigest() : next.recomputeDigest();
     }
 
     @Override

@@ -159,6 +159,26 @@ public interface State {
         return Optional.empty();
     }
 
+    /**
+     * The digest of the pins at the present position. Quick: the State updates it with each change.
+     *
+     * @return empty if the State keeps none, which is the default, or does not know it before {@link #recomputeDigest} has run
+     */
+    default Optional<PinsetDigest> digest() {
+        return Optional.empty();
+    }
+
+    /**
+     * Computes the digest from the pins themselves, and corrects the one that the State keeps. Blocks until it has read all pins. Does
+     * not hold up changes, and its memory does not depend on the number of pins.
+     *
+     * @return the new {@link #digest}; empty if the State keeps none, which is the default
+     * @throws io.holdfast.model.ClusterException also if the pinset is cleared or replaced meanwhile; safe to repeat
+     */
+    default Optional<PinsetDigest> recomputeDigest() {
+        return Optional.empty();
+    }
+
     /** What reads and writes its checkpoints, such as {@code rocksdb/1}; {@link Checkpoint#PORTABLE} when it has none of its own. */
     String kind();
 

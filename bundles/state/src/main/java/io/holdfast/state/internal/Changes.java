@@ -5,6 +5,7 @@ import io.holdfast.model.Pin;
 import io.holdfast.model.PinProto;
 import io.holdfast.spi.state.ChangedPin;
 import io.holdfast.spi.state.PinChange;
+import io.holdfast.spi.state.PinsetDigest;
 import io.holdfast.spi.store.OrderedStore;
 import io.holdfast.spi.store.WriteBatch;
 import java.io.IOException;
@@ -30,11 +31,13 @@ final class Changes {
     private final List<ChangedPin> feed = new ArrayList<>();
     private final List<Cid> withStaleKeys = new ArrayList<>();
     private long growth;
+    private PinsetDigest digest;
 
     /** @param before how far the store is indexed: what is further on gets its keys when the index comes there */
-    Changes(PinValues pins, Standing before) {
+    Changes(PinValues pins, Standing before, PinsetDigest digest) {
         this.pins = pins;
         this.before = before;
+        this.digest = digest;
     }
 
     void add(List<PinChange> changes) throws IOException {
@@ -56,6 +59,9 @@ final class Changes {
         boolean wasThere = earlier != null ? !earlier.isRemoval() : value != null;
         Pin old = earlier != null ? earlier.pin() : read(change.cid(), value);
         feed.add(ChangedPin.of(change.cid(), old));
+        if (wasThere) {
+            digest = digest.minus(old != null ? PinProto.encode(old) : KeptDigest.canonical(cid, value));
+        }
         if (earlier == null && old != null && batch.changes().size() >= MAX_KEYS) {
             withStaleKeys.add(change.cid());
             old = old.withOptions(old.options().withMetadata(null));
@@ -63,7 +69,9 @@ final class Changes {
         if (change.isRemoval()) {
             batch.delete(key);
         } else {
-            batch.put(key, PinProto.encode(change.pin()));
+            byte[] encoded = PinProto.encode(change.pin());
+            batch.put(key, encoded);
+            digest = digest.plus(encoded);
         }
         move(indexed && old != null ? Index.keys(old) : List.of(), indexed && !change.isRemoval() ? Index.keys(change.pin()) : List.of());
         growth += (change.isRemoval() ? 0 : 1) - (wasThere ? 1 : 0);
@@ -139,6 +147,11 @@ final class Changes {
 
     WriteBatch batch() {
         return batch;
+    }
+
+    /** The digest after these changes, still with the old position. */
+    PinsetDigest digest() {
+        return digest;
     }
 
     /** By how much they change the number of pins. */

@@ -19,6 +19,8 @@ final class Keys {
     static final byte[] HISTORY = {META, 'h'};
     /** See {@link FeedEnd}. */
     static final byte[] FEED = {META, 'f'};
+    /** See {@link KeptDigest}. */
+    static final byte[] DIGEST = {META, 'd'};
     /** After the last pin. */
     static final byte[] PINS_END = {PIN + 1};
     /** After the last key of the index. */

@@ -1,6 +1,7 @@
 package io.holdfast.state.internal;
 
 import io.holdfast.spi.state.PinsFile;
+import io.holdfast.spi.state.PinsetDigest;
 import io.holdfast.spi.store.OrderedStore;
 import io.holdfast.spi.store.WriteBatch;
 import io.holdfast.spi.stream.HeapSize;
@@ -55,9 +56,11 @@ final class PortablePins {
 
     private void fill(PinsFile.Reader in, long position) throws IOException {
         long count = 0;
+        PinsetDigest digest = PinsetDigest.EMPTY.at(position);
         while (in.next()) {
             batch.put(Keys.pin(in.cid()), in.pin());
             Index.keys(in.cid(), in.pin()).forEach(key -> batch.put(key, Index.NOTHING));
+            digest = digest.plus(KeptDigest.canonical(in.cid(), in.pin()));
             count++;
             writeWhenFull(in.pin().length);
         }
@@ -69,7 +72,7 @@ final class PortablePins {
                 writeWhenFull(in.pin().length);
             }
         }
-        store.write(batch.put(Keys.STANDING, standing.encode()), true);
+        store.write(batch.put(Keys.DIGEST, KeptDigest.encode(digest)).put(Keys.STANDING, standing.encode()), true);
     }
 
     private void writeWhenFull(int addedBytes) throws IOException {

@@ -10,6 +10,7 @@ import io.holdfast.spi.state.ChangeCursor;
 import io.holdfast.spi.state.ChangePage;
 import io.holdfast.spi.state.Checkpoint;
 import io.holdfast.spi.state.PinChange;
+import io.holdfast.spi.state.PinsetDigest;
 import io.holdfast.spi.state.State;
 import io.holdfast.spi.store.OrderedStore;
 import io.holdfast.spi.store.WriteBatch;
@@ -37,6 +38,9 @@ final class StoreState implements State, AutoCloseable {
     private final OrderedStore store;
     private final PinValues pins;
     private final ChangeFeed feed;
+    private final KeptDigest digest = new KeptDigest();
+    /** One scan at a time, because each corrects the sum that it began with. */
+    private final Object recomputing = new Object();
     private final Object writing = new Object();
     // of what is put together beside it: by one at a time
     private final ReentrantLock staging = new ReentrantLock();
@@ -63,6 +67,7 @@ final class StoreState implements State, AutoCloseable {
     private Standing load() throws IOException {
         Standing found = found();
         feed.load(found.position());
+        digest.load(store.get(Keys.DIGEST), found);
         return found;
     }
 
@@ -162,15 +167,18 @@ final class StoreState implements State, AutoCloseable {
             if (position < now.position()) {
                 throw new IllegalArgumentException("position " + position + " is below the present one, " + now.position());
             }
-            Changes collected = new Changes(pins, now);
+            Changes collected = new Changes(pins, now, digest.sum());
             try {
                 collected.add(changes);
                 records.changes().forEach(collected::add);
                 FeedEnd next = feed.add(collected.batch(), collected.feed(), position);
+                PinsetDigest sum = collected.digest().at(position);
+                digest.add(collected.batch(), sum);
                 Standing moved = now.moved(position, now.count() + collected.growth());
                 try (OrderedStore.Snapshot before = collected.leavesStaleKeys() ? store.snapshot() : null) {
                     write(collected.batch(), records.isEmpty() ? moved : moved.withRecords(), sync);
                     feed.written(next);
+                    digest.written(sum);
                     pins.changed(collected.cids());
                     collected.deleteStaleKeys(before, store);
                 }
@@ -271,6 +279,7 @@ final class StoreState implements State, AutoCloseable {
                 empty();
                 pins.allChanged();
                 standing = Standing.EMPTY;
+                digest.load(null, standing);
                 unstage();
             } catch (IOException e) {
                 throw fail("clearing", e);
@@ -314,6 +323,48 @@ final class StoreState implements State, AutoCloseable {
             return feed.after(cursor, max);
         } catch (IOException e) {
             throw internal("reading the changes", e);
+        }
+    }
+
+    @Override
+    public Optional<PinsetDigest> digest() {
+        return digest.get();
+    }
+
+    @Override
+    public Optional<PinsetDigest> recomputeDigest() {
+        synchronized (recomputing) {
+            try {
+                KeptDigest.Mark mark;
+                OrderedStore.Snapshot snapshot;
+                synchronized (writing) {
+                    refuseAfterFailure();
+                    mark = digest.mark();
+                    snapshot = store.snapshot();
+                }
+                try (snapshot) {
+                    return Optional.of(correctDigest(mark, KeptDigest.scan(snapshot)));
+                }
+            } catch (IOException e) {
+                throw internal("computing the digest", e);
+            }
+        }
+    }
+
+    private PinsetDigest correctDigest(KeptDigest.Mark mark, PinsetDigest scanned) {
+        synchronized (writing) {
+            refuseAfterFailure();
+            PinsetDigest now = digest.corrected(mark, scanned)
+                    .orElseThrow(() -> new ClusterException.NotReady("the pinset was replaced while its digest was computed", RETRY));
+            try {
+                if (!digest.get().equals(Optional.of(now))) {
+                    write(new WriteBatch().put(Keys.DIGEST, KeptDigest.encode(now)), standing, false);
+                }
+            } catch (IOException e) {
+                throw fail("storing the digest", e);
+            }
+            digest.set(now);
+            return now;
         }
     }
 

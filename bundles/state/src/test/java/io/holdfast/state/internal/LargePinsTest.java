@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinOptions;
 import io.holdfast.spi.state.PinChange;
+import io.holdfast.spi.state.PinsetDigest;
 import io.holdfast.spi.store.OrderedStore;
 import io.holdfast.spi.store.OrderedStores;
 import io.holdfast.spi.store.WriteBatch;
@@ -40,7 +41,7 @@ class LargePinsTest {
             List<PinChange> changes = new ArrayList<>(IntStream.range(0, 6).mapToObj(i -> PinChange.remove(TestPins.cid(i))).toList());
             changes.add(put(6, Map.of("k1", "v")));
             changes.add(put(6, Map.of("k2", "v")));
-            Changes collected = new Changes(new PinValues(store), Standing.indexed(1, 7));
+            Changes collected = new Changes(new PinValues(store), Standing.indexed(1, 7), PinsetDigest.EMPTY);
             collected.add(changes);
             assertThat(collected.batch().changes()).hasSizeLessThan(51_000);
 

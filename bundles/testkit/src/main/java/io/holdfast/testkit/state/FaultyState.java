@@ -7,6 +7,7 @@ import io.holdfast.spi.state.ChangeCursor;
 import io.holdfast.spi.state.ChangePage;
 import io.holdfast.spi.state.Checkpoint;
 import io.holdfast.spi.state.PinChange;
+import io.holdfast.spi.state.PinsetDigest;
 import io.holdfast.spi.state.State;
 import io.holdfast.spi.store.OrderedStore;
 import io.holdfast.spi.store.WriteBatch;
@@ -157,6 +158,16 @@ public final class FaultyState implements State {
     @Override
     public Optional<ChangePage> changesAfter(ChangeCursor cursor, int max) {
         return inner.changesAfter(cursor, max);
+    }
+
+    @Override
+    public Optional<PinsetDigest> digest() {
+        return inner.digest();
+    }
+
+    @Override
+    public Optional<PinsetDigest> recomputeDigest() {
+        return inner.recomputeDigest();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.holdfast.spi.part.Lease;
 import io.holdfast.spi.part.Part;
 import io.holdfast.spi.state.Checkpoint;
 import io.holdfast.spi.state.PinChange;
+import io.holdfast.spi.state.PinsetDigest;
 import io.holdfast.spi.state.State;
 import io.holdfast.spi.store.OrderedStore;
 import io.holdfast.spi.store.WriteBatch;
@@ -113,6 +114,16 @@ final class ServingState implements State {
     @Override
     public long sync() {
         return part.get(State::sync);
+    }
+
+    @Override
+    public Optional<PinsetDigest> digest() {
+        return part.get(State::digest);
+    }
+
+    @Override
+    public Optional<PinsetDigest> recomputeDigest() {
+        return withoutHoldingUp(State::recomputeDigest);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.holdfast.model.PinProto;
 import io.holdfast.spi.state.Checkpoint;
 import io.holdfast.spi.state.PinChange;
 import io.holdfast.spi.state.PinsFile;
+import io.holdfast.spi.state.PinsetDigest;
 import io.holdfast.spi.state.State;
 import io.holdfast.spi.store.OrderedStore;
 import io.holdfast.spi.store.WriteBatch;
@@ -30,6 +31,7 @@ public class MemoryState implements State, AutoCloseable {
     private final ConcurrentSkipListMap<Cid, byte[]> pins = new ConcurrentSkipListMap<>();
     private long position;
     private long count;
+    private PinsetDigest digest = PinsetDigest.EMPTY;
     private boolean closed;
     private Map<Cid, byte[]> staged;
     private final MemoryRecords records = new MemoryRecords();
@@ -87,10 +89,15 @@ public class MemoryState implements State, AutoCloseable {
             throw new IllegalArgumentException("position " + position + " is below the present one, " + this.position);
         }
         for (PinChange change : changes) {
-            if (change.isRemoval()) {
-                count -= pins.remove(change.cid()) == null ? 0 : 1;
-            } else {
-                count += pins.put(change.cid(), PinProto.encode(change.pin())) == null ? 1 : 0;
+            byte[] next = change.isRemoval() ? null : PinProto.encode(change.pin());
+            byte[] old = next == null ? pins.remove(change.cid()) : pins.put(change.cid(), next);
+            if (old != null) {
+                count--;
+                digest = digest.minus(old);
+            }
+            if (next != null) {
+                count++;
+                digest = digest.plus(next);
             }
         }
         this.position = position;
@@ -111,6 +118,7 @@ public class MemoryState implements State, AutoCloseable {
         records.clear();
         position = 0;
         count = 0;
+        digest = PinsetDigest.EMPTY;
         history = UUID.randomUUID().toString();
     }
 
@@ -118,6 +126,26 @@ public class MemoryState implements State, AutoCloseable {
     public synchronized long sync() {
         refuseWhenClosed();
         return position;
+    }
+
+    @Override
+    public synchronized Optional<PinsetDigest> digest() {
+        return Optional.of(digest.at(position));
+    }
+
+    @Override
+    public synchronized Optional<PinsetDigest> recomputeDigest() {
+        refuseWhenClosed();
+        digest = sum();
+        return digest();
+    }
+
+    private PinsetDigest sum() {
+        PinsetDigest sum = PinsetDigest.EMPTY;
+        for (byte[] pin : pins.values()) {
+            sum = sum.plus(pin);
+        }
+        return sum;
     }
 
     @Override
@@ -201,6 +229,7 @@ public class MemoryState implements State, AutoCloseable {
         records.apply(stagedRecords);
         count = staged.size();
         position = stagedPosition;
+        digest = sum();
         staged = null;
     }
 
