@@ -21,6 +21,7 @@ import io.holdfast.cluster.internal.pinning.ClusterConfig;
 import io.holdfast.cluster.internal.pinning.Expiration;
 import io.holdfast.cluster.internal.pinning.Pinning;
 import io.holdfast.cluster.internal.placement.Allocations;
+import io.holdfast.cluster.internal.placement.MemberCopies;
 import io.holdfast.cluster.internal.requests.Requests;
 import io.holdfast.cluster.internal.rpc.CoreHandlers;
 import io.holdfast.model.AddedOutput;
@@ -89,7 +90,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The core: rules, then consensus; who the members are and the status of a CID from all of them; content to the daemon beside this peer.
  */
-@Component(service = {Cluster.class, PinsetListener.class, RpcEndpoint.class, MetricSource.class}, immediate = true, configurationPid = "io.holdfast.cluster")
+@Component(service = {Cluster.class, PinsetListener.class, RpcEndpoint.class, MetricSource.class}, immediate = true,
+        configurationPid = {"io.holdfast.cluster", "io.holdfast.placement"})
 public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, MetricSource {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterCore.class);
     private static final Duration DAEMON_INTERVAL = Duration.ofSeconds(15);
@@ -150,7 +152,8 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
         this.lists = new MemberListing(node.id(), peers, clock);
         this.counts = new MemberCounts(node.id(), peers, state, tracker);
         this.paths = new Paths(ipfs);
-        Allocations allocations = new Allocations(node.id(), parts, () -> this.config.trust());
+        Allocations allocations = new Allocations(node.id(), parts, new MemberCopies(node.id(), peers, tracker),
+                () -> this.config.trust(), () -> this.config.repinDelay());
         this.pinning = new Pinning(node.id(), consensus, state, allocations, new Additions(node.id(), peers, ipfs, allocations), () -> this.config, clock);
         this.bulk = new Bulk(pinning, consensus, state);
         this.requests = new Requests(state, pinning, this);

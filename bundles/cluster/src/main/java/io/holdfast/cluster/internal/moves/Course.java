@@ -22,6 +22,8 @@ final class Course {
     private boolean anyMoved;
     private long waiting;
     private volatile @Nullable End end;
+    private volatile boolean isStale;
+    private boolean isPassing;
 
     /**
      * What the last time was like that nothing could go.
@@ -54,8 +56,12 @@ final class Course {
     /** Goes on by a bounded number of pins; does nothing when there is nothing to do now. */
     void goOn(Judge judge) {
         End last = end;
-        if (last != null && (last.waiting == 0 || System.nanoTime() - last.at < PAUSE)) {
+        if (last != null && !isPassing && !isStale && (last.waiting == 0 || System.nanoTime() - last.at < PAUSE)) {
             return;
+        }
+        if (after == null) {
+            isStale = false;
+            isPassing = true;
         }
         Page page = pins.read(filter, after, PAGE);
         for (Pin pin : page.pins()) {
@@ -70,20 +76,21 @@ final class Course {
         after = page.lastSeen();
         if (after == null) {
             end = anyMoved ? null : new End(waiting, System.nanoTime());
+            isPassing = false;
             anyMoved = false;
             waiting = 0;
         }
     }
 
-    /** Begins anew: something is different now. */
+    /** Asks for another pass, because a pin of the peer has changed. */
     void again() {
-        end = null;
+        isStale = true;
     }
 
     /** Whether all has gone that can ever go. */
     boolean isOver() {
         End last = end;
-        return last != null && last.waiting == 0;
+        return last != null && last.waiting == 0 && !isPassing && !isStale;
     }
 
     /** How many pins wait for a peer that can take them. */

@@ -29,6 +29,11 @@ record MoveMark(PeerId from, boolean balancing) {
         return metadata == null || from == null ? null : new MoveMark(PeerId.parse(from), metadata.containsKey(BALANCING));
     }
 
+    /** Whether the pin does not move. Unlike {@link #of}, this never fails. */
+    static boolean isAbsent(Pin pin) {
+        return pin.options().metadata() == null || !pin.options().metadata().containsKey(FROM);
+    }
+
     private Map<String, String> marks() {
         return balancing ? Map.of(FROM, from.toString(), BALANCING, "true") : Map.of(FROM, from.toString());
     }

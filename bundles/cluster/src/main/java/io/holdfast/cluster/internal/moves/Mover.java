@@ -2,7 +2,9 @@ package io.holdfast.cluster.internal.moves;
 
 import io.holdfast.cluster.internal.moves.Course.Way;
 import io.holdfast.cluster.internal.placement.Allocations;
+import io.holdfast.cluster.internal.placement.Copies;
 import io.holdfast.cluster.internal.placement.Members;
+import io.holdfast.cluster.internal.placement.PeerView;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
@@ -35,14 +37,16 @@ final class Mover {
     private final Copies copies;
     private final Part<Consensus> consensus;
     private final Supplier<MoveConfig> config;
-    private final Failures failures = new Failures();
+    private final Failures failures;
     private final Map<PeerId, Course> courses = new ConcurrentHashMap<>();
     private Map<PeerId, Condition> before = Map.of();
 
-    Mover(PinPages pins, Allocations allocations, Copies copies, Part<Consensus> consensus, Supplier<MoveConfig> config) {
+    Mover(PinPages pins, Allocations allocations, Copies copies, Failures failures, Part<Consensus> consensus,
+            Supplier<MoveConfig> config) {
         this.pins = pins;
         this.allocations = allocations;
         this.copies = copies;
+        this.failures = failures;
         this.consensus = consensus;
         this.config = config;
     }
@@ -64,7 +68,7 @@ final class Mover {
         for (PeerId from : conditions.keySet()) {
             for (Pin pin : pins.read(PinPages.leaving(from), null, most).pins()) {
                 left.add(from);
-                steps.add(advance(pin, conditions));
+                steps.add(advance(pin, members, conditions));
             }
         }
         conditions.forEach((from, condition) -> {
@@ -85,7 +89,7 @@ final class Mover {
     }
 
     /** The move is over when the new copy is there; it is taken back when it is not needed any more, or the new peer fails. */
-    private CompletableFuture<Boolean> advance(Pin pin, Map<PeerId, Condition> conditions) {
+    private CompletableFuture<Boolean> advance(Pin pin, Members members, Map<PeerId, Condition> conditions) {
         MoveMark mark = MoveMark.of(pin);
         PeerId to = pin.allocations().get(pin.allocations().size() - 1);
         if (mark == null || to.equals(mark.from()) || !pin.allocations().contains(mark.from())) {
@@ -101,13 +105,31 @@ final class Mover {
         }
         return copies.ask(to, pin.cid()).thenCompose(copy -> switch (copy) {
             case THERE -> change(MoveMark.end(pin, mark.from()));
-            case COMING -> CompletableFuture.completedFuture(false);
+            case UNKNOWN -> CompletableFuture.completedFuture(false);
+            case COMING -> isFull(to, members) ? takeBack(pin, to, mark) : CompletableFuture.completedFuture(false);
             case FAILED -> {
                 LOG.warn("{} does not get {}: another peer is to hold it", to, pin.cid());
                 failures.add(pin.cid(), to);
                 yield takeBack(pin, to, mark);
             }
         }).toCompletableFuture();
+    }
+
+    private static boolean isFull(PeerId peer, Members members) {
+        PeerView view = members.get(peer);
+        return view != null && view.isFull();
+    }
+
+    /** Notes a changed pin: it may be allocated to a peer whose pins have all been moved already. Any thread may call this. */
+    void applied(Pin pin) {
+        if (!courses.isEmpty() && PinPages.isPlaced(pin) && MoveMark.isAbsent(pin)) {
+            pin.allocations().forEach(this::again);
+        }
+    }
+
+    /** Looks at the pins of all peers again, because the pinset has changed in an unknown way. */
+    void reset() {
+        courses.clear();
     }
 
     private CompletableFuture<Boolean> takeBack(Pin pin, PeerId to, MoveMark mark) {
@@ -131,7 +153,7 @@ final class Mover {
         List<PeerId> others = pin.allocations().stream().filter(p -> !p.equals(from)).toList();
         // a new pin for the same content may have left more copies than it needs
         PeerId to = others.size() >= pin.options().replicationMax() ? others.get(others.size() - 1)
-                : allocations.another(pin, failures.andHolders(pin), members);
+                : allocations.replacement(pin, from, failures.andHolders(pin, config.get().repinDelay()), members);
         if (to == null) {
             return others.isEmpty() || allocations.judge(members, placer -> placer.isAnotherThinkable(pin)) ? Way.WAITS : Way.STAYS;
         }

@@ -11,7 +11,9 @@ import io.holdfast.spi.stream.HeapSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -48,23 +50,36 @@ final class PinPages {
 
     /** @param most that are given; a bounded number is looked at for them */
     Page read(PinFilter filter, @Nullable Cid after, int most) {
+        return read(filter, PinPages::isPlaced, after, most, MOST_LOOKS);
+    }
+
+    /** The wanted ones among the next {@code most} pins of the whole pinset, with or without allocations. */
+    Page scan(Predicate<Pin> wanted, @Nullable Cid after, int most) {
+        return read(PinFilter.ALL, wanted, after, most, most);
+    }
+
+    private Page read(PinFilter filter, Predicate<Pin> wanted, @Nullable Cid after, int most, int mostLooks) {
         return state.get(s -> {
             List<Pin> found = new ArrayList<>();
             long largeBytes = 0;
             try (State.Pins pins = s.candidates(filter, after)) {
                 for (int looks = 1; pins.next(); looks++) {
                     Pin pin = pins.pin();
-                    if (filter.matches(pin) && isPlaced(pin)) {
+                    if (filter.matches(pin) && wanted.test(pin)) {
                         found.add(pin);
                         largeBytes += Math.max(0, HeapSize.of(pin) - LARGE_PIN);
                     }
-                    if (found.size() == most || looks == MOST_LOOKS || largeBytes > MOST_LARGE_BYTES) {
+                    if (found.size() == most || looks == mostLooks || largeBytes > MOST_LARGE_BYTES) {
                         return new Page(found, pin.cid());
                     }
                 }
             }
             return new Page(found, null);
         });
+    }
+
+    Optional<Pin> get(Cid cid) {
+        return state.get(s -> s.get(cid));
     }
 
     /** Whether it is allocated to peers by name. */

@@ -3,6 +3,8 @@ package io.holdfast.cluster.internal.moves;
 import io.holdfast.cluster.internal.listing.PinsetFeed;
 import io.holdfast.cluster.internal.members.Peers;
 import io.holdfast.cluster.internal.placement.Allocations;
+import io.holdfast.cluster.internal.placement.Copies;
+import io.holdfast.cluster.internal.placement.MemberCopies;
 import io.holdfast.cluster.internal.placement.Members;
 import io.holdfast.cluster.internal.placement.PeerView;
 import io.holdfast.model.Cid;
@@ -12,6 +14,7 @@ import io.holdfast.model.Pin;
 import io.holdfast.model.PinFilter;
 import io.holdfast.model.PinType;
 import io.holdfast.spi.consensus.Consensus;
+import io.holdfast.spi.consensus.PinsetListener;
 import io.holdfast.spi.metric.MetricSink;
 import io.holdfast.spi.metric.MetricSource;
 import io.holdfast.spi.monitor.Informer;
@@ -28,9 +31,11 @@ import io.holdfast.spi.placement.Placement;
 import io.holdfast.spi.rpc.Rpc;
 import io.holdfast.spi.rpc.RpcEndpoint;
 import io.holdfast.spi.rpc.RpcMethods;
+import io.holdfast.spi.state.PinChange;
 import io.holdfast.spi.state.State;
 import io.holdfast.spi.stream.Feed;
 import io.holdfast.spi.stream.Feeds;
+import io.holdfast.spi.tracker.PinTracker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -57,9 +62,9 @@ import org.slf4j.LoggerFactory;
 
 /** Keeps each pin on as many peers as it needs. All members could; the one that leads does. */
 @NullMarked
-@Component(service = {Placement.class, Informer.class, RpcEndpoint.class, MetricSource.class}, immediate = true,
+@Component(service = {Placement.class, Informer.class, PinsetListener.class, RpcEndpoint.class, MetricSource.class}, immediate = true,
         configurationPid = {"io.holdfast.placement", "io.holdfast.cluster"})
-public final class PlacementService implements Placement, Informer, RpcEndpoint, MetricSource {
+public final class PlacementService implements Placement, Informer, PinsetListener, RpcEndpoint, MetricSource {
     private static final Logger LOG = LoggerFactory.getLogger(PlacementService.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(250);
@@ -92,9 +97,10 @@ public final class PlacementService implements Placement, Informer, RpcEndpoint,
         state = parts.part(State.class);
         monitor = parts.part(Monitor.class);
         peers = new Peers(node.id(), consensus);
-        allocations = new Allocations(node.id(), parts, () -> config.trust());
+        Copies copies = new MemberCopies(node.id(), peers, parts.part(PinTracker.class));
+        allocations = new Allocations(node.id(), parts, copies, () -> config.trust(), () -> config.repinDelay());
         pins = new PinPages(state);
-        upkeep = new Upkeep(node.id(), parts, peers, allocations, pins, () -> config);
+        upkeep = new Upkeep(node.id(), parts, peers, allocations, copies, pins, () -> config);
         drain = new DrainFlag(node.data());
     }
 
@@ -137,6 +143,16 @@ public final class PlacementService implements Placement, Informer, RpcEndpoint,
             long pause = Math.max(System.nanoTime() - begun, goesOn ? 0 : PAUSE.toNanos());
             timer.schedule(this::round, pause, TimeUnit.NANOSECONDS);
         }
+    }
+
+    @Override
+    public void applied(List<PinChange> changes) {
+        upkeep.applied(changes);
+    }
+
+    @Override
+    public void replaced() {
+        upkeep.replaced();
     }
 
     @Override

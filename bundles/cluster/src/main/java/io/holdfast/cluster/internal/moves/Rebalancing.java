@@ -89,7 +89,7 @@ final class Rebalancing {
         if (MoveMark.of(pin) != null) {
             return;
         }
-        PeerId to = taker(pin, members);
+        PeerId to = taker(pin, from, members);
         if (to != null) {
             begun.add(change.apply(new MoveMark(from, true).begin(pin, to)));
             takers.computeIfPresent(to, (p, bytes) -> bytes > average ? bytes - average : null);
@@ -97,10 +97,11 @@ final class Rebalancing {
         }
     }
 
-    /** Null = none of those that have too few can hold it. */
-    private @Nullable PeerId taker(Pin pin, Members members) {
+    /** Null if no peer with too few pins can take it without bringing its copies closer together. */
+    private @Nullable PeerId taker(Pin pin, PeerId from, Members members) {
         Set<PeerId> others = new HashSet<>(pin.allocations());
         members.all().stream().map(p -> p.peer()).filter(p -> !takers.containsKey(p)).forEach(others::add);
-        return allocations.another(pin, others, members);
+        PeerId to = allocations.replacement(pin, from, others, members);
+        return to == null || allocations.judge(members, placer -> placer.crowds(pin, from, to)) ? null : to;
     }
 }

@@ -15,9 +15,10 @@ import org.osgi.service.component.annotations.ComponentPropertyType;
  * @param stateSyncInterval   at most, between two looks for expired pins
  * @param followerMode        whether writes are refused
  * @param trust               whom pins may be placed on
+ * @param repinDelay          how long a silent peer keeps its allocations; from the section {@code holdfast.placement}
  */
 public record ClusterConfig(int replicationMin, int replicationMax, Duration pinRecoverInterval, Duration stateSyncInterval,
-        boolean followerMode, Trust trust) {
+        boolean followerMode, Trust trust, Duration repinDelay) {
 
     /** The keys as the configuration has them. */
     @ComponentPropertyType
@@ -35,6 +36,8 @@ public record ClusterConfig(int replicationMin, int replicationMax, Duration pin
         boolean pin__only__on__trusted__peers() default false;
 
         boolean pin__only__on__untrusted__peers() default false;
+
+        String repin__delay() default "10m0s";
     }
 
     public ClusterConfig {
@@ -43,10 +46,17 @@ public record ClusterConfig(int replicationMin, int replicationMax, Duration pin
         positive("cluster.state_sync_interval", stateSyncInterval);
     }
 
+    /** With the default {@code repin_delay}. */
+    public ClusterConfig(int replicationMin, int replicationMax, Duration pinRecoverInterval, Duration stateSyncInterval,
+            boolean followerMode, Trust trust) {
+        this(replicationMin, replicationMax, pinRecoverInterval, stateSyncInterval, followerMode, trust, Duration.ofMinutes(10));
+    }
+
     public static ClusterConfig of(Keys keys) {
         return new ClusterConfig(keys.replication__factor__min(), keys.replication__factor__max(),
                 GoDuration.parse(keys.pin__recover__interval()), GoDuration.parse(keys.state__sync__interval()), keys.follower__mode(),
-                Trust.of(keys.pin__only__on__trusted__peers(), keys.pin__only__on__untrusted__peers()));
+                Trust.of(keys.pin__only__on__trusted__peers(), keys.pin__only__on__untrusted__peers()),
+                GoDuration.parse(keys.repin__delay()));
     }
 
     private static void positive(String key, Duration value) {

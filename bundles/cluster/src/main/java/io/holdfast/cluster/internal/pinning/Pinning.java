@@ -88,8 +88,7 @@ public final class Pinning {
     /** @param existing the pin that is there already; null = none */
     CompletionStage<Pin> placed(Pin pin, Pin existing) {
         Pin full = prepared(pin, existing);
-        return full.type() == PinType.META ? CompletableFuture.completedFuture(full)
-                : allocations.ready(full).thenApply(v -> allocations.allocate(full, existing));
+        return full.type() == PinType.META ? CompletableFuture.completedFuture(full) : allocations.place(full, existing);
     }
 
     public CompletionStage<Pin> unpin(Cid cid) {
@@ -226,7 +225,8 @@ public final class Pinning {
         List<PeerId> holders = new ArrayList<>(pin.allocations());
         List<PeerId> tried = new ArrayList<>(holders);
         for (PeerId failed : without) {
-            PeerId other = holders.contains(failed) ? allocations.another(pin, tried, allocations.members()) : null;
+            PeerId other = holders.contains(failed)
+                    ? allocations.replacement(pin.withAllocations(holders), failed, tried, allocations.members()) : null;
             if (other != null) {
                 holders.set(holders.indexOf(failed), other);
                 tried.add(other);

@@ -1,5 +1,7 @@
 package io.holdfast.cluster.internal.placement;
 
+import io.holdfast.cluster.internal.placement.Copies.Copy;
+import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
@@ -7,12 +9,14 @@ import io.holdfast.spi.consensus.Reallocation;
 import io.holdfast.spi.part.Part;
 import io.holdfast.spi.part.Parts;
 import io.holdfast.spi.placement.Allocator;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -24,11 +28,14 @@ import org.jspecify.annotations.Nullable;
 public final class Allocations {
     private final Roster roster;
     private final Part<Allocator> allocator;
+    private final Copies copies;
     private final RecentPins recent = new RecentPins();
 
-    public Allocations(PeerId self, Parts parts, Supplier<Trust> trust) {
-        this.roster = new Roster(self, parts, trust);
+    /** @param repinDelay how long a silent peer keeps its allocations */
+    public Allocations(PeerId self, Parts parts, Copies copies, Supplier<Trust> trust, Supplier<Duration> repinDelay) {
+        this.roster = new Roster(self, parts, trust, repinDelay);
         this.allocator = parts.part(Allocator.class);
+        this.copies = copies;
     }
 
     /** Completes when enough is known of the members to place this pin: at once, but for the first seconds after a start. */
@@ -53,10 +60,47 @@ public final class Allocations {
     }
 
     /**
-     * The pin with its allocations.
+     * The pin with its allocations. If it needs fewer copies than it has, the holders are asked, and those with a good copy stay.
      *
      * @param existing the pin that is there already; null = none
-     * @throws ClusterException.Refused when there are fewer peers than the pin needs, with the reason for each
+     * @return fails as {@link #allocate} does
+     */
+    public CompletionStage<Pin> place(Pin pin, @Nullable Pin existing) {
+        CompletionStage<Pin> placed = ready(pin).thenApply(v -> allocate(pin, existing));
+        return existing == null ? placed : placed.thenCompose(all -> trim(all, existing.cid()));
+    }
+
+    /**
+     * Reduces the allocations to {@code replication_max}, and keeps the peers with a good copy. Asks no peer unless there are too many.
+     *
+     * @param content the CID that the holders are asked for
+     */
+    public CompletionStage<Pin> trim(Pin pin, Cid content) {
+        if (pin.everywhere() || pin.allocations().size() <= pin.options().replicationMax()) {
+            return CompletableFuture.completedFuture(pin);
+        }
+        Members members = roster.now();
+        return ask(pin.allocations(), content, members).thenApply(found -> {
+            List<PeerId> best = judge(members, placer -> placer.best(pin, pin.allocations(), p -> found.getOrDefault(p, Copy.UNKNOWN)));
+            // the next pin that was everywhere should prefer other peers
+            recent.count(pin, best, members);
+            return pin.withAllocations(best);
+        });
+    }
+
+    /** The copies of those of these peers that are there. */
+    private CompletionStage<Map<PeerId, Copy>> ask(List<PeerId> peers, Cid cid, Members members) {
+        Map<PeerId, Copy> found = new ConcurrentHashMap<>();
+        return CompletableFuture.allOf(peers.stream().map(members::get).filter(view -> view != null && !view.isAway())
+                .map(view -> copies.ask(view.peer(), cid).thenAccept(copy -> found.put(view.peer(), copy)).toCompletableFuture())
+                .toArray(CompletableFuture[]::new)).thenApply(v -> found);
+    }
+
+    /**
+     * As {@link #place}, but asks no peer: if the pin needs fewer copies than it has, all holders stay, and the leader trims it.
+     *
+     * @param existing the pin that is there already; null = none
+     * @throws ClusterException.Refused if there are fewer peers than the pin needs, with the reason for each
      */
     public Pin allocate(Pin pin, @Nullable Pin existing) {
         String unknown = pin.everywhere() ? "" : PlaceRule.of(pin).unknown(roster.now().all());
@@ -77,7 +121,7 @@ public final class Allocations {
             return pin.withAllocations(List.of());
         }
         Members members = roster.now();
-        List<PeerId> held = held(existing, members);
+        List<PeerId> held = held(pin, existing, members);
         List<PeerId> to = judge(members, placer -> place.apply(placer, held));
         List<PeerId> added = new ArrayList<>(to);
         added.removeAll(held);
@@ -85,9 +129,26 @@ public final class Allocations {
         return pin.withAllocations(to);
     }
 
-    /** Who holds it. While it moves, the new peer, its last one, may not have the content yet: it counts only when the old one is away. */
-    private static List<PeerId> held(@Nullable Pin existing, Members members) {
-        if (existing == null || existing.allocations() == null) {
+    /** The peers that hold the existing pin. */
+    private List<PeerId> held(Pin pin, @Nullable Pin existing, Members members) {
+        if (existing == null) {
+            return List.of();
+        }
+        List<PeerId> held = existing.everywhere() ? judge(members, placer -> placer.everybody(pin)) : settled(existing, members);
+        if (PlaceRule.text(pin).equals(PlaceRule.text(existing))) {
+            return held;
+        }
+        // a peer whose tags are unknown has met the old rule, but perhaps not the new one
+        PlaceRule rule = PlaceRule.of(pin);
+        return held.stream().filter(p -> {
+            PeerView view = members.get(p);
+            return view == null || !view.isUnheard() || rule.objection(view).isEmpty();
+        }).toList();
+    }
+
+    /** While a pin moves, its new peer may lack the content. That peer counts only if the old one is away. */
+    private static List<PeerId> settled(Pin existing, Members members) {
+        if (existing.allocations() == null) {
             return List.of();
         }
         List<PeerId> all = existing.allocations();
@@ -104,16 +165,25 @@ public final class Allocations {
     }
 
     /**
-     * The best peer to hold a pin beside those that do; null = there is none now.
+     * The best peer to take over one holder's copy, apart from the regions of the other holders; null if there is none now.
      *
-     * @param without those that do, and others that are not to get it
+     * @param without the pin's holders, and other peers that must not get it
      */
-    public @Nullable PeerId another(Pin pin, Collection<PeerId> without, Members members) {
-        PeerId peer = judge(members, placer -> placer.another(pin, without));
-        if (peer != null) {
-            recent.count(pin, List.of(peer), members);
-        }
-        return peer;
+    public @Nullable PeerId replacement(Pin pin, PeerId leaving, Collection<PeerId> without, Members members) {
+        List<PeerId> others = pin.allocations().stream().filter(p -> !p.equals(leaving)).toList();
+        List<PeerId> best = more(pin, others, without, 1, members);
+        return best.isEmpty() ? null : best.get(0);
+    }
+
+    /** The peers that should hold a pin besides its allocations, up to {@code replication_max} in all. */
+    public List<PeerId> additional(Pin pin, Members members) {
+        return more(pin, pin.allocations(), pin.allocations(), pin.options().replicationMax() - pin.allocations().size(), members);
+    }
+
+    private List<PeerId> more(Pin pin, List<PeerId> holders, Collection<PeerId> without, int most, Members members) {
+        List<PeerId> peers = judge(members, placer -> placer.more(pin, holders, without, most));
+        recent.count(pin, peers, members);
+        return peers;
     }
 
     /** Has the allocator judge for these members. */

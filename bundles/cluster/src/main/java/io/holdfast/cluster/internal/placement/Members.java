@@ -2,6 +2,7 @@ package io.holdfast.cluster.internal.placement;
 
 import io.holdfast.model.Cid;
 import io.holdfast.model.PeerId;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,11 +17,13 @@ public final class Members {
 
     private final PeerId self;
     private final Trust trust;
+    private final Duration repinDelay;
     private final Map<PeerId, PeerView> peers = new LinkedHashMap<>();
 
-    Members(PeerId self, Trust trust, Collection<PeerView> all) {
+    Members(PeerId self, Trust trust, Duration repinDelay, Collection<PeerView> all) {
         this.self = self;
         this.trust = trust;
+        this.repinDelay = repinDelay;
         all.forEach(p -> peers.put(p.peer(), p));
     }
 
@@ -35,6 +38,17 @@ public final class Members {
     /** Null = it is none. */
     public @Nullable PeerView get(PeerId peer) {
         return peers.get(peer);
+    }
+
+    /** Whether this peer is no member, or has been silent for {@code repin_delay}. A peer that is merely rebooting is not lost. */
+    boolean isLost(PeerId peer) {
+        PeerView view = peers.get(peer);
+        return view == null || view.silence() != null && view.silence().compareTo(repinDelay) >= 0;
+    }
+
+    boolean isDraining(PeerId peer) {
+        PeerView view = peers.get(peer);
+        return view != null && view.isDraining();
     }
 
     /** Why the configuration keeps pins from this peer; empty = it does not. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A member, as the others see it now.
  *
  * @param name    its name, or its ID while that is not known
- * @param metrics what it says of itself, by name
+ * @param metrics what it says of itself, by name; of a peer that is away, its last known tags
  * @param silence for how long nothing has been heard of it; null = it is there
  */
 @NullMarked
@@ -33,6 +33,21 @@ public record PeerView(PeerId peer, String name, Map<String, Metric> metrics, @N
     public boolean isLeaving() {
         Metric draining = metrics.get(DRAINING);
         return draining != null && draining.value().equals(LEAVING);
+    }
+
+    /** Whether its daemon reports its size, but no room for more pins. */
+    public boolean isFull() {
+        return !isAway() && metrics.containsKey("reposize") && !metrics.containsKey("freespace");
+    }
+
+    /** Whether the peer is there, but reports nothing about its daemon. */
+    public boolean lacksDaemon() {
+        return !isAway() && !metrics.containsKey("reposize") && !metrics.containsKey("freespace");
+    }
+
+    /** Whether it has been away since this peer started, so that its name and its tags are unknown. */
+    boolean isUnheard() {
+        return isAway() && metrics.isEmpty();
     }
 
     /** The value of this tag; null = it has none. */

@@ -42,7 +42,7 @@ public final class PlaceRule {
         }
     }
 
-    private static String text(Pin pin) {
+    static String text(Pin pin) {
         Map<String, String> metadata = pin.options().metadata();
         return metadata == null ? "" : metadata.getOrDefault(KEY, "");
     }

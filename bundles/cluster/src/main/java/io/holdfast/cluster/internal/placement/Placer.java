@@ -1,5 +1,6 @@
 package io.holdfast.cluster.internal.placement;
 
+import io.holdfast.cluster.internal.placement.Copies.Copy;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
@@ -8,72 +9,127 @@ import io.holdfast.spi.placement.Allocator;
 import io.holdfast.spi.placement.Candidate;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which members hold a pin, from what is known of them at one moment. Who holds it already goes on; then come the peers that were
- * asked for, then the others, each in the allocator's order. Source: IPFS Cluster 1.1.6, allocate.go.
+ * Decides which members hold a pin, from what is known of them at one moment. The holders keep the pin. Then come the peers that the
+ * request names, then the others, each in the allocator's order and apart from the holders' regions.
+ * Source: IPFS Cluster 1.1.6, allocate.go.
  */
 @NullMarked
 public final class Placer {
     private final Members members;
     private final @Nullable Allocator allocator;
     private final RecentPins recent;
+    private final Regions regions;
 
     /** @param allocator null = none is needed, since this peer is the only one */
     Placer(Members members, @Nullable Allocator allocator, RecentPins recent) {
         this.members = members;
         this.allocator = allocator;
         this.recent = recent;
+        this.regions = new Regions(members, allocator == null ? List.of() : allocator.metrics());
     }
 
-    /** Those that could hold it, and why the others cannot. */
-    private record Choice(List<PeerId> order, Map<PeerView, String> leftOut) {}
+    /** The peers that could take a pin, those that its request names apart, and why the rest cannot. */
+    private record Choice(List<PeerId> asked, List<PeerId> others, Map<PeerView, String> leftOut) {
+        List<PeerId> order() {
+            return Stream.concat(asked.stream(), others.stream()).toList();
+        }
+    }
 
     /**
-     * Where a pin is to be.
+     * The peers that should hold a pin. If it has too many holders, all of them stay: only {@link #best} may choose among copies.
      *
      * @param pin  with its factors, not {@link Pin#everywhere}; its CID may be null while that is not known
-     * @param held where it is to be now; empty = it is new
-     * @throws ClusterException.Refused says why each peer that could not be taken was left out
+     * @param held its present allocations; empty for a new pin
+     * @throws ClusterException.Refused if too few peers can take it; gives the reason for each peer
      */
     public List<PeerId> place(Pin pin, Collection<PeerId> held) {
         List<PeerId> current = holders(pin, held);
         int needed = pin.options().replicationMin() - current.size();
         int wanted = pin.options().replicationMax() - current.size();
-        if (wanted < 0) {
-            return keep(current, pin.options().replicationMax());
-        }
         if (needed <= 0 && !held.isEmpty()) {
-            return List.copyOf(current.size() == held.size() || isRuled(pin, held) ? current : held);
+            return List.copyOf(wanted < 0 || isRuled(pin, held) ? current : held);
         }
         Choice choice = choose(pin, held);
-        if (choice.order.size() < needed) {
+        int available = choice.asked.size() + choice.others.size();
+        if (available < needed) {
             throw new ClusterException.Refused(
                     "not enough peers to allocate CID. Needed at least: " + needed + ". Wanted at most: " + wanted
-                            + ". Available candidates: " + choice.order.size() + "." + reasons(choice.leftOut));
+                            + ". Available candidates: " + available + "." + reasons(choice.leftOut));
         }
-        return Stream.concat(current.stream(), choice.order.stream().limit(wanted)).toList();
+        return Stream.concat(current.stream(), pick(choice, current, wanted).stream()).toList();
     }
 
-    /** As {@link #place}, but as many as there are, where there are too few: a pinset is imported before all peers have joined. */
+    /** As {@link #place}, but if there are too few peers, all that can take it: a pinset is imported before all peers have joined. */
     public List<PeerId> placeMost(Pin pin, Collection<PeerId> held) {
         List<PeerId> current = holders(pin, held);
-        int wanted = pin.options().replicationMax() - current.size();
-        List<PeerId> all = Stream.concat(current.stream(), choose(pin, held).order.stream().limit(Math.max(0, wanted))).toList();
+        int wanted = Math.max(0, pin.options().replicationMax() - current.size());
+        List<PeerId> all = Stream.concat(current.stream(), pick(choose(pin, held), current, wanted).stream()).toList();
         return all.isEmpty() ? List.of(members.self()) : all.size() >= pin.options().replicationMin() ? place(pin, held) : all;
     }
 
-    /** The best peer to hold it beside those that do; null = there is none. */
-    public @Nullable PeerId another(Pin pin, Collection<PeerId> held) {
-        List<PeerId> order = choose(pin, held).order;
-        return order.isEmpty() ? null : order.get(0);
+    /**
+     * Up to {@code most} peers to hold further copies, the best one first.
+     *
+     * @param holders the peers that keep their copies
+     * @param without the peers that must not be chosen, including the holders
+     */
+    List<PeerId> more(Pin pin, Collection<PeerId> holders, Collection<PeerId> without, int most) {
+        return pick(choose(pin, without), holders, most);
+    }
+
+    private List<PeerId> pick(Choice choice, Collection<PeerId> holders, int most) {
+        if (holders.isEmpty()) {
+            return choice.order().stream().limit(most).toList();
+        }
+        List<PeerId> staying = staying(holders);
+        List<PeerId> asked = regions.pick(choice.asked, staying, most);
+        List<PeerId> others = regions.pick(choice.others, Stream.concat(staying.stream(), asked.stream()).toList(), most - asked.size());
+        return Stream.concat(asked.stream(), others.stream()).toList();
+    }
+
+    /** A holder that is about to lose the pin does not occupy its region. */
+    private List<PeerId> staying(Collection<PeerId> holders) {
+        return holders.stream().filter(p -> !members.isLost(p) && !members.isDraining(p)).toList();
+    }
+
+    /** Whether a move would bring a copy closer to the regions of the pin's other copies. */
+    public boolean crowds(Pin pin, PeerId from, PeerId to) {
+        return regions.apartFrom(staying(pin.allocations().stream().filter(p -> !p.equals(from)).toList())).compare(to, from) > 0;
+    }
+
+    /** All members, as the holders of a pin that was everywhere: first those that the allocator would choose. */
+    List<PeerId> everybody(Pin pin) {
+        return Stream.concat(choose(pin, List.of()).order().stream(), members.all().stream().map(PeerView::peer)).distinct()
+                .filter(p -> !members.isLost(p)).toList();
+    }
+
+    /**
+     * The {@code replication_max} best of these holders, in their order. The state of the copy counts most. Then come peers that stay in
+     * the cluster, peers that the request names, and distinct regions.
+     */
+    List<PeerId> best(Pin pin, List<PeerId> holders, Function<PeerId, Copy> copies) {
+        List<PeerId> left = new ArrayList<>(holders);
+        List<PeerId> kept = new ArrayList<>();
+        Comparator<PeerId> order = Comparator.comparing(members::isLost).thenComparing(copies).thenComparing(members::isDraining)
+                .thenComparing(p -> !asked(pin).contains(p)).thenComparing(regions.apartFrom(kept));
+        while (!left.isEmpty() && kept.size() < pin.options().replicationMax()) {
+            PeerId best = Collections.min(left, order);
+            left.remove(best);
+            kept.add(best);
+        }
+        return holders.stream().filter(kept::contains).toList();
     }
 
     /** Why this member gets no new pins, whatever they are; empty = it does. */
@@ -96,28 +152,25 @@ public final class Placer {
         return all;
     }
 
-    private List<PeerId> holders(Pin pin, Collection<PeerId> held) {
+    /** The allocated peers that count as holders. A peer that is merely rebooting does. */
+    List<PeerId> holders(Pin pin, Collection<PeerId> held) {
         PlaceRule rule = PlaceRule.of(pin);
-        return held.stream().filter(p -> {
-            PeerView peer = members.get(p);
-            return peer != null && (!peer.isAway() || isAlone()) && rule.objection(peer).isEmpty();
-        }).toList();
+        return held.stream().filter(p -> !members.isLost(p) && !excludes(rule, p)).toList();
     }
 
-    /** Whether its rule keeps it from where it is. */
+    /** Whether the pin's rule excludes one of its allocations. */
     private boolean isRuled(Pin pin, Collection<PeerId> held) {
         PlaceRule rule = PlaceRule.of(pin);
-        return held.stream().map(members::get).anyMatch(p -> p != null && !rule.objection(p).isEmpty());
+        return held.stream().anyMatch(p -> excludes(rule, p));
     }
 
-    /** Who is to leave anyway goes first. */
-    private List<PeerId> keep(List<PeerId> current, int most) {
-        return Stream.concat(current.stream().filter(p -> !isDraining(p)), current.stream().filter(this::isDraining)).limit(most).toList();
+    private boolean excludes(PlaceRule rule, PeerId holder) {
+        PeerView peer = members.get(holder);
+        return peer != null && !peer.isUnheard() && !rule.objection(peer).isEmpty();
     }
 
-    private boolean isDraining(PeerId member) {
-        PeerView peer = members.get(member);
-        return peer != null && peer.isDraining();
+    private static List<PeerId> asked(Pin pin) {
+        return pin.options().userAllocations() == null ? List.of() : pin.options().userAllocations();
     }
 
     private Choice choose(Pin pin, Collection<PeerId> held) {
@@ -125,7 +178,7 @@ public final class Placer {
         Map<PeerView, String> leftOut = new LinkedHashMap<>();
         List<Candidate> asked = new ArrayList<>();
         List<Candidate> others = new ArrayList<>();
-        List<PeerId> wanted = pin.options().userAllocations() == null ? List.of() : pin.options().userAllocations();
+        List<PeerId> wanted = asked(pin);
         for (PeerView peer : members.all()) {
             if (held.contains(peer.peer())) {
                 continue;
@@ -137,7 +190,7 @@ public final class Placer {
                 leftOut.put(peer, objection);
             }
         }
-        return new Choice(Stream.concat(order(pin, asked).stream(), order(pin, others).stream()).toList(), leftOut);
+        return new Choice(order(pin, asked), order(pin, others), leftOut);
     }
 
     private String objection(PeerView peer, PlaceRule rule) {

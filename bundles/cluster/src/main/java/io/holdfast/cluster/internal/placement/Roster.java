@@ -9,12 +9,13 @@ import io.holdfast.spi.monitor.Monitor;
 import io.holdfast.spi.part.Lease;
 import io.holdfast.spi.part.Part;
 import io.holdfast.spi.part.Parts;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -30,16 +31,20 @@ final class Roster {
     private final Part<Consensus> consensus;
     private final Part<Monitor> monitor;
     private final Supplier<Trust> trust;
+    private final Supplier<Duration> repinDelay;
+    /** The ping and the tags of each member when it was last heard. They expire while it reboots, but it keeps its name and region. */
+    private final Map<PeerId, Map<String, Metric>> lasting = new ConcurrentHashMap<>();
     private volatile @Nullable Seen last;
 
     /** @param at by the nano time */
     private record Seen(List<PeerId> peers, Members members, long at) {}
 
-    Roster(PeerId self, Parts parts, Supplier<Trust> trust) {
+    Roster(PeerId self, Parts parts, Supplier<Trust> trust, Supplier<Duration> repinDelay) {
         this.self = self;
         this.consensus = parts.part(Consensus.class);
         this.monitor = parts.part(Monitor.class);
         this.trust = trust;
+        this.repinDelay = repinDelay;
     }
 
     /** Completes when the members have been heard, as far as they answer. */
@@ -53,7 +58,7 @@ final class Roster {
         List<PeerId> peers = consensus.get(Consensus::peers);
         Seen seen = last;
         if (seen == null || !seen.peers.equals(peers) || System.nanoTime() - seen.at > FRESH) {
-            seen = new Seen(peers, new Members(self, trust.get(), look(peers)), System.nanoTime());
+            seen = new Seen(peers, new Members(self, trust.get(), repinDelay.get(), look(peers)), System.nanoTime());
             last = seen;
         }
         return seen.members;
@@ -69,14 +74,21 @@ final class Roster {
             for (String name : now.names()) {
                 now.latest(name).forEach(m -> metrics.computeIfAbsent(m.peer(), p -> new HashMap<>()).put(name, m));
             }
-            List<PeerView> all = new ArrayList<>();
-            for (PeerId peer : peers) {
-                Map<String, Metric> said = metrics.getOrDefault(peer, Map.of());
-                all.add(new PeerView(peer, name(peer, said.get(Monitor.PING)), said, now.silence(peer).orElse(null),
-                        consensus.get(c -> c.isTrusted(peer))));
-            }
-            return all;
+            lasting.keySet().retainAll(peers);
+            return peers.stream().map(peer -> view(peer, metrics.getOrDefault(peer, Map.of()), now.silence(peer).orElse(null))).toList();
         }
+    }
+
+    private PeerView view(PeerId peer, Map<String, Metric> said, @Nullable Duration silence) {
+        Map<String, Metric> known = new HashMap<>(lasting.getOrDefault(peer, Map.of()));
+        known.putAll(said);
+        if (silence == null) {
+            // a tag may expire a moment before the ping does, so only a new value replaces it
+            known.values().removeIf(metric -> !metric.partitionable() && !metric.name().equals(Monitor.PING));
+            lasting.put(peer, known);
+        }
+        Map<String, Metric> metrics = silence == null ? said : known;
+        return new PeerView(peer, name(peer, metrics.get(Monitor.PING)), metrics, silence, consensus.get(c -> c.isTrusted(peer)));
     }
 
     /** What its ping says. */

@@ -2,10 +2,11 @@ package io.holdfast.cluster.internal.moves;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cluster.internal.moves.Copies.Copy;
 import io.holdfast.cluster.internal.placement.Allocations;
+import io.holdfast.cluster.internal.placement.Copies.Copy;
 import io.holdfast.cluster.internal.placement.EmptiestFirst;
 import io.holdfast.cluster.internal.placement.Members;
+import io.holdfast.cluster.internal.placement.TestAllocations;
 import io.holdfast.cluster.internal.placement.Trust;
 import io.holdfast.model.Cid;
 import io.holdfast.model.PeerId;
@@ -99,16 +100,16 @@ class MoverTest {
 
     /** Another peer leads from now on: nothing is known but the pinset. */
     private void lead() {
-        allocations = new Allocations(PEERS.get(0), parts, () -> Trust.ANY);
+        allocations = TestAllocations.of(PEERS.get(0), parts);
         pages = new PinPages(parts.part(State.class));
         mover = new Mover(pages, allocations, (peer, cid) -> CompletableFuture.completedFuture(
-                failing.contains(peer) ? Copy.FAILED : slow.contains(peer) ? Copy.COMING : Copy.THERE), parts.part(Consensus.class),
-                () -> config);
+                failing.contains(peer) ? Copy.FAILED : slow.contains(peer) ? Copy.COMING : Copy.THERE), new Failures(),
+                parts.part(Consensus.class), () -> config);
     }
 
     private boolean step() {
         // what was seen lately is used for a moment
-        allocations = new Allocations(PEERS.get(0), parts, () -> Trust.ANY);
+        allocations = TestAllocations.of(PEERS.get(0), parts);
         Members now = allocations.members();
         return mover.step(now, Departures.conditions(pages.holders(), now, config));
     }
@@ -238,6 +239,33 @@ class MoverTest {
     }
 
     @Test
+    void aMoveToAPeerThatBecomesFullGoesToAnotherOne() {
+        pin(1, 1, 1, peer(2));
+        monitor.says(peer(2), "draining", "staying", 0, false);
+        slow.addAll(PEERS);
+        step();
+        PeerId full = holders(1).get(1);
+
+        monitor.saysNo(full, "freespace").says(full, "reposize", "1", -1, false);
+        slow.retainAll(Set.of(full));
+        run();
+
+        assertThat(holders(1)).hasSize(1).doesNotContain(peer(2), full);
+    }
+
+    @Test
+    void aPinThatReachesADrainedPeerLateMovesToo() {
+        monitor.says(peer(2), "draining", "staying", 0, false);
+        run();
+
+        pin(1, 1, 1, peer(2));
+        mover.applied(state.get(TestPins.cid(1)).orElseThrow());
+        run();
+
+        assertThat(holders(1)).hasSize(1).doesNotContain(peer(2));
+    }
+
+    @Test
     void anUnpinEndsAMove() {
         pin(1, 1, 1, peer(2));
         monitor.says(peer(2), "draining", "staying", 0, false);
@@ -257,10 +285,8 @@ class MoverTest {
         members.remove(peer(2));
         run();
         assertThat(holders(1)).hasSize(2).doesNotContain(peer(2));
-        MissingCopies missing = new MissingCopies(pages, allocations, mover::change);
-        Members now = allocations.members();
-        missing.step(now, Departures.conditions(pages.holders(), now, config));
-        assertThat(missing.last()).isEqualTo(1);
+        new Replicator(pages, allocations, mover::change).step(allocations.members(), 10);
+
         assertThat(holders(2)).hasSize(3).startsWith(peer(1)).doesNotHaveDuplicates();
     }
 

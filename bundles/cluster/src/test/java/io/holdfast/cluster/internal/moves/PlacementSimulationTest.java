@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.allocator.balanced.internal.BalancedAllocator;
 import io.holdfast.allocator.spread.internal.SpreadAllocator;
-import io.holdfast.cluster.internal.moves.Copies.Copy;
 import io.holdfast.cluster.internal.placement.Allocations;
+import io.holdfast.cluster.internal.placement.Copies.Copy;
 import io.holdfast.cluster.internal.placement.Members;
+import io.holdfast.cluster.internal.placement.TestAllocations;
 import io.holdfast.cluster.internal.placement.Trust;
 import io.holdfast.model.Cid;
 import io.holdfast.model.PeerId;
@@ -131,7 +132,7 @@ class PlacementSimulationTest {
         Allocator allocator = variant.equals("balanced") ? new BalancedAllocator(List.of("tag:group", "freespace")) : new SpreadAllocator();
         Leader leader = new Leader();
         parts.with(Consensus.class, leader).with(Monitor.class, monitor).with(State.class, state).with(Allocator.class, allocator);
-        Allocations allocations = new Allocations(members.get(0), parts, () -> Trust.ANY);
+        Allocations allocations = TestAllocations.of(members.get(0), parts);
         PinPages pages = new PinPages(parts.part(State.class));
         long nanos = 0;
         for (int i = 0; i < PINS; i++) {
@@ -150,7 +151,7 @@ class PlacementSimulationTest {
         members.addAll(peers(50, 55));
         news();
         Mover mover = new Mover(pages, allocations,
-                (peer, cid) -> CompletableFuture.completedFuture(Copy.THERE), parts.part(Consensus.class), () -> CONFIG);
+                (peer, cid) -> CompletableFuture.completedFuture(Copy.THERE), new Failures(), parts.part(Consensus.class), () -> CONFIG);
         Rebalancing rebalancing = new Rebalancing(pages, allocations, mover::change);
         Balance balance = Levels.of(fresh());
         rebalancing.begin(balance);
@@ -184,7 +185,7 @@ class PlacementSimulationTest {
 
     /** As they are now, whatever was seen lately. */
     private Members fresh() {
-        return new Allocations(members.get(0), parts, () -> Trust.ANY).members();
+        return TestAllocations.of(members.get(0), parts).members();
     }
 
     private boolean step(Mover mover, PinPages pages) {

@@ -3,8 +3,8 @@ package io.holdfast.cluster.internal.pinning;
 import static io.holdfast.testkit.state.TestPins.cid;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cluster.internal.placement.Allocations;
 import io.holdfast.cluster.internal.placement.EmptiestFirst;
+import io.holdfast.cluster.internal.placement.TestAllocations;
 import io.holdfast.cluster.internal.placement.Trust;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
@@ -123,7 +123,7 @@ class BulkTest {
         parts.with(Consensus.class, consensus).with(Monitor.class, new FakeMonitor().free(TestNode.PEER, 1))
                 .with(Allocator.class, new EmptiestFirst());
         Pinning pinning = new Pinning(TestNode.PEER, parts.part(Consensus.class), parts.part(State.class),
-                new Allocations(TestNode.PEER, parts, () -> Trust.ANY), null, () -> config, Clock.fixed(NOW, ZoneOffset.UTC));
+                TestAllocations.of(TestNode.PEER, parts), null, () -> config, Clock.fixed(NOW, ZoneOffset.UTC));
         return new Bulk(pinning, parts.part(Consensus.class), parts.part(State.class), patience);
     }
 

@@ -41,7 +41,8 @@ class AllocationsTest {
 
     // a new one each time: what it has seen lately would count
     private List<PeerId> place(Pin pin, Pin existing) {
-        return new Allocations(PEERS.get(0), parts, () -> Trust.ANY).allocate(pin, existing).allocations();
+        Allocations allocations = TestAllocations.of(PEERS.get(0), parts);
+        return allocations.trim(allocations.allocate(pin, existing), pin.cid()).toCompletableFuture().join().allocations();
     }
 
     private static Pin pin(int min, int max, PeerId... wanted) {
@@ -72,8 +73,8 @@ class AllocationsTest {
                 .withAllocations(List.of(peer(1), peer(2)));
         monitor.says(peer(1), "draining", "staying", 0, false);
         assertThat(place(pin, moving)).containsExactly(peer(1));
-        monitor.silent(peer(1), Duration.ofHours(1));
-        assertThat(place(pin, moving)).as("either may have the only copy").containsExactly(peer(1), peer(2));
+        monitor.silent(peer(1), Duration.ofMinutes(1));
+        assertThat(place(pin, moving)).as("the new peer has its copy").containsExactly(peer(2));
     }
 
     @Test
@@ -99,7 +100,7 @@ class AllocationsTest {
         assertThat(place(pin(1, 2), on(peer(5), peer(4), peer(3)))).containsExactly(peer(5), peer(4));
         assertThat(place(pin(2, 4), on(peer(5), peer(4)))).containsExactly(peer(5), peer(4));
         assertThat(place(pin(3, 4), on(peer(5), peer(4)))).containsExactly(peer(5), peer(4), peer(1), peer(2));
-        monitor.silent(peer(5), Duration.ZERO);
+        monitor.silent(peer(5), Duration.ofMinutes(10));
         // enough are left: nothing changes, also for the one that is away
         assertThat(place(pin(1, 3), on(peer(5), peer(4)))).containsExactly(peer(5), peer(4));
         assertThat(place(pin(2, 2), on(peer(5), peer(4)))).containsExactly(peer(4), peer(1));
@@ -126,7 +127,7 @@ class AllocationsTest {
         monitor.says(peer(1), "ping", "{\"ipfs_addresses\":[\"/ip4/10.0.0.1/tcp/4001\"],\"peer_name\":\"ams-1\",\"ipfs_id\":\"x\"}", 0,
                 false)
                 .says(peer(2), "ping", "{}", 0, false).says(peer(3), "ping", "no JSON", 0, false);
-        Members members = new Allocations(PEERS.get(0), parts, () -> Trust.ANY).members();
+        Members members = TestAllocations.of(PEERS.get(0), parts).members();
         assertThat(members.all()).extracting(PeerView::name).startsWith("ams-1", peer(2).toString(), peer(3).toString());
     }
 
@@ -148,7 +149,7 @@ class AllocationsTest {
     @Test
     void pinsOfOneMomentDoNotAllGoToTheSamePeer() {
         PEERS.forEach(p -> monitor.free(p, 1L << 40));
-        Allocations allocations = new Allocations(PEERS.get(0), parts, () -> Trust.ANY);
+        Allocations allocations = TestAllocations.of(PEERS.get(0), parts);
         Map<PeerId, Integer> pins = new java.util.HashMap<>();
         for (int i = 0; i < 100; i++) {
             allocations.allocate(pin(1, 1).withCid(TestPins.cid(i)), null).allocations().forEach(p -> pins.merge(p, 1, Integer::sum));
@@ -158,7 +159,7 @@ class AllocationsTest {
 
     @Test
     void anImportedPinIsPlacedOnThoseThereAre() {
-        Allocations allocations = new Allocations(PEERS.get(0), parts, () -> Trust.ANY);
+        Allocations allocations = TestAllocations.of(PEERS.get(0), parts);
         assertThat(allocations.allocateMost(pin(7, 9), null).allocations()).hasSize(5);
         PEERS.forEach(p -> monitor.silent(p, Duration.ZERO));
         assertThat(allocations.allocateMost(pin(2, 2), null).allocations()).hasSizeLessThanOrEqualTo(5).isNotEmpty();

@@ -1,0 +1,21 @@
+package io.holdfast.cluster.internal.placement;
+
+import io.holdfast.cluster.internal.placement.Copies.Copy;
+import io.holdfast.model.PeerId;
+import io.holdfast.spi.part.Parts;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** Makes {@link Allocations} with the default settings. */
+public final class TestAllocations {
+    private TestAllocations() {}
+
+    /** Each holder has its copy. */
+    public static Allocations of(PeerId self, Parts parts) {
+        return of(self, parts, (peer, cid) -> CompletableFuture.completedFuture(Copy.THERE));
+    }
+
+    public static Allocations of(PeerId self, Parts parts, Copies copies) {
+        return new Allocations(self, parts, copies, () -> Trust.ANY, () -> Duration.ofMinutes(10));
+    }
+}
