@@ -1,11 +1,12 @@
 package io.holdfast.ipfs.embedded.internal;
 
+import io.holdfast.ipfs.embedded.internal.segment.BlockSegment;
+import io.holdfast.ipfs.embedded.internal.segment.Location;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.Multihash;
 import io.holdfast.unixfs.MalformedBlockException;
 import io.holdfast.unixfs.UnixFs;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** What a block must be to come in and to go out. */
@@ -26,12 +27,13 @@ final class BlockRules {
 
     static void checkSize(Cid cid, ByteBuffer data) {
         int hashBytes = cid.multihash().toBytes().length;
-        if (hashBytes > Segment.MAX_HASH && cid.multihash().code() != Multihash.IDENTITY) {
+        if (hashBytes > BlockSegment.MAX_HASH && cid.multihash().code() != Multihash.IDENTITY) {
             throw new ClusterException.Invalid("block " + quote(cid) + " has a multihash of " + hashBytes + " bytes: expected at most "
-                    + Segment.MAX_HASH);
+                    + BlockSegment.MAX_HASH);
         }
-        if (data.remaining() > Segment.MAX_BLOCK) {
-            throw new ClusterException.Invalid("block " + cid + " has " + data.remaining() + " bytes: expected at most " + Segment.MAX_BLOCK);
+        if (data.remaining() > BlockSegment.MAX_BLOCK) {
+            throw new ClusterException.Invalid("block " + cid + " has " + data.remaining() + " bytes: expected at most "
+                    + BlockSegment.MAX_BLOCK);
         }
     }
 
@@ -55,12 +57,5 @@ final class BlockRules {
             // stored all the same: what it is good for is seen when it is pinned
             return Location.UNKNOWN;
         }
-    }
-
-    static byte[] verified(Cid cid, Multihash hash, byte[] bytes) throws IOException {
-        if (hash.verify(bytes) != Multihash.Verdict.MATCHES) {
-            throw new IOException("block " + cid + " is damaged on disk: its bytes do not match its hash");
-        }
-        return bytes;
     }
 }

@@ -1,5 +1,9 @@
 package io.holdfast.ipfs.embedded.internal;
 
+import io.holdfast.ipfs.embedded.internal.segment.BlockSegment;
+import io.holdfast.ipfs.embedded.internal.segment.BlockSegments;
+import io.holdfast.ipfs.embedded.internal.segment.Location;
+import io.holdfast.ipfs.embedded.internal.segment.SegmentProbe;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.Multihash;
@@ -8,17 +12,17 @@ import io.holdfast.spi.store.WriteBatch;
 import io.holdfast.unixfs.WalkScale;
 import java.io.Closeable;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +32,6 @@ import org.slf4j.LoggerFactory;
  * calls block for the disk. See docs/rationale/006-embedded-block-store.md.
  */
 final class BlockStore implements Closeable {
-    private static final byte FORMAT = 1;
     private static final Logger LOG = LoggerFactory.getLogger(BlockStore.class);
     /** Entries not yet in the index at which {@link #wantsSync}, and at which a put itself syncs. */
     private static final int PENDING_SOFT = 8192;
@@ -38,13 +41,11 @@ final class BlockStore implements Closeable {
     private static final int REFRESH = 30;
 
     private final OrderedStore index;
-    private final Segments segments;
+    private final BlockSegments segments;
     private final Clock clock;
     private final long storageMax;
     private final long refreshAfter;
     private final Map<Multihash, Location> pending = new ConcurrentHashMap<>();
-    /** Blocks that could not be read: the next put stores them anew. */
-    private final Set<Multihash> damaged = ConcurrentHashMap.newKeySet();
     private final Object appendLock = new Object();
     private final Object syncLock = new Object();
     private final ReadWriteLock gate = new ReentrantReadWriteLock();
@@ -54,74 +55,18 @@ final class BlockStore implements Closeable {
     private volatile long unsynced;
 
     BlockStore(Path folder, OrderedStore index, EmbeddedSettings settings, Clock clock) throws IOException {
-        checkFormat(index);
+        IndexRecovery.checkFormat(index);
         this.index = index;
         this.clock = clock;
         this.storageMax = settings.storageMax();
         this.refreshAfter = Math.min(REFRESH, settings.gcGrace().toSeconds() / 10);
-        this.segments = new Segments(folder, settings.segmentSize());
+        this.segments = new BlockSegments(folder, settings.segmentSize());
         try {
-            adopt(folder);
-            replay();
+            new IndexRecovery(folder, index, segments, now()).run();
             used = segments.bytes();
         } catch (IOException | RuntimeException e) {
             segments.close();
             throw e;
-        }
-    }
-
-    private static void checkFormat(OrderedStore index) throws IOException {
-        byte[] format = index.get(Keys.FORMAT);
-        if (format != null && !Arrays.equals(format, new byte[] {FORMAT})) {
-            throw new IOException("the store of the embedded node's blocks has format " + new BigInteger(1, format)
-                    + ", this version of Holdfast reads " + FORMAT + ": use the version that wrote it");
-        }
-    }
-
-    /** An index that was not the last one to be used with these files knows less, or of what is gone: it is made anew. */
-    private void adopt(Path folder) throws IOException {
-        Path owner = folder.resolve("index");
-        if (!Files.exists(owner) || !Files.readString(owner).equals(index.storeId())) {
-            index.clear();
-            replay();
-            Path next = folder.resolve("index.next");
-            Files.writeString(next, index.storeId());
-            Files.move(next, owner, java.nio.file.StandardCopyOption.ATOMIC_MOVE, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
-        }
-    }
-
-    private void replay() throws IOException {
-        byte[] checkpoint = index.get(Keys.CHECKPOINT);
-        long from = checkpoint == null ? 0 : ByteBuffer.wrap(checkpoint).getLong();
-        int found = 0;
-        for (Segment segment : segments.from((int) (from >> 32))) {
-            int at = segment.id == (int) (from >> 32) ? (int) from : 0;
-            // what the last process wrote may still be in the system's memory only
-            segment.force();
-            for (Segment.Found next = segment.scan(at, now()); next != null; next = segment.scan(at, now())) {
-                pending.put(next.hash(), next.location());
-                at = Segment.behind(next);
-                if (++found % PENDING_SOFT == 0) {
-                    index.write(entries(Map.copyOf(pending)), false);
-                    pending.clear();
-                }
-            }
-            cut(segment, Math.max(at, Segment.HEADER), checkpoint != null || segment.id == segments.activeId());
-        }
-        if (found > 0) {
-            LOG.info("indexed {} blocks again that were written before the last stop", found);
-        }
-        sync(new WriteBatch());
-    }
-
-    /** Only what came after the checkpoint can be an unfinished write; what is older is damaged, and more may follow it. */
-    private static void cut(Segment segment, int whole, boolean recent) throws IOException {
-        int rest = segment.end() - whole;
-        if (rest > 0 && recent) {
-            LOG.info("cut {} bytes of an unfinished write from {}", rest, segment.path.getFileName());
-            segment.truncate(whole);
-        } else if (rest > 0) {
-            LOG.warn("{} is damaged: its last {} bytes cannot be read", segment.path, rest);
         }
     }
 
@@ -142,7 +87,7 @@ final class BlockStore implements Closeable {
         return pending.size() >= PENDING_SOFT || unsynced >= UNSYNCED_SOFT;
     }
 
-    /** Stores a block if its bytes are those of its CID; one that is there already counts as put now. */
+    /** Stores a block if its bytes match its CID. A stored block counts as put now, and a damaged record is replaced. */
     void put(Cid cid, ByteBuffer data) throws IOException {
         BlockRules.check(cid, data);
         putChecked(cid, data);
@@ -158,39 +103,66 @@ final class BlockStore implements Closeable {
         gate.readLock().lock();
         try {
             mark(hash);
-            Location there = damaged.contains(hash) ? null : locate(hash);
-            if (there != null) {
+            Location there = locate(hash);
+            if (there != null && segments.hasRecord(there, hash, data)) {
                 refresh(hash, there);
-                return;
-            }
-            if (used + data.remaining() > storageMax) {
+            } else if (there != null) {
+                // storage_max does not apply: a full store must still heal
+                append(hash, there, (byte) (BlockRules.leafCodec(cid, data) | Location.RELOCATED), data, now());
+            } else if (used + data.remaining() <= storageMax) {
+                append(hash, null, BlockRules.leafCodec(cid, data), data, now());
+            } else {
                 throw new ClusterException.NoSpace("the block store is full: " + used + " bytes used of " + storageMax
                         + " (storage_max); unpin and collect garbage, or raise holdfast.ipfs_embedded.storage_max");
             }
-            append(hash, BlockRules.leafCodec(cid, data), data, now());
         } finally {
             gate.readLock().unlock();
         }
+        limitPending();
+    }
+
+    private void limitPending() throws IOException {
         if (pending.size() >= PENDING_HARD) {
             sync(new WriteBatch());
         }
     }
 
-    private void refresh(Multihash hash, Location there) {
+    private void refresh(Multihash hash, Location there) throws IOException {
         int now = now();
-        if (now - there.stamp() > refreshAfter) {
-            pending.put(hash, there.stamped(now));
+        if (there.isDamaged() || Math.abs(now - there.stamp()) > refreshAfter) {
+            update(hash, there, current -> current.with(now, false));
         }
     }
 
-    private void append(Multihash hash, byte leaf, ByteBuffer data, int stamp) throws IOException {
+    /** The stamp of a block that is put at this time, or later, is greater than the result. */
+    int stampBefore(Instant time) {
+        return (int) (time.getEpochSecond() - refreshAfter - 1);
+    }
+
+    /** Changes the entry of a block, unless it has moved or gone since it was seen. */
+    private void update(Multihash hash, Location seen, UnaryOperator<Location> change) throws IOException {
+        gate.readLock().lock();
+        try {
+            synchronized (appendLock) {
+                Location current = locate(hash);
+                if (current != null && current.position() == seen.position()) {
+                    pending.put(hash, change.apply(current));
+                }
+            }
+        } finally {
+            gate.readLock().unlock();
+        }
+    }
+
+    /** @param replaced the record that the new one replaces; null if there is none */
+    private void append(Multihash hash, Location replaced, byte flags, ByteBuffer data, int stamp) throws IOException {
         synchronized (appendLock) {
             if (failure != null) {
                 throw new IOException("the block store has failed: " + failure.getMessage(), failure);
             }
-            if (damaged.remove(hash) || !pending.containsKey(hash)) {
-                Location at = segments.append(hash, leaf, data, stamp);
-                pending.put(hash, at);
+            Location concurrent = pending.get(hash);
+            if (concurrent == null || replaced != null && concurrent.position() == replaced.position()) {
+                pending.put(hash, segments.append(hash, flags, data, stamp));
                 used += data.remaining() + 50;
                 unsynced += data.remaining();
             }
@@ -214,34 +186,67 @@ final class BlockStore implements Closeable {
         }
     }
 
-    /** The bytes of this block, checked; null when it is not here. */
+    /** The bytes of this block, checked; null if it is missing or damaged. */
     byte[] get(Cid cid) throws IOException {
         Multihash hash = cid.multihash();
-        if (hash.code() == Multihash.IDENTITY) {
-            return hash.digest();
+        return hash.code() == Multihash.IDENTITY ? hash.digest() : read(hash, null);
+    }
+
+    /** As {@link #get}, for a caller that checks the hash itself. A block in a deleted file is missing, although the file is still open. */
+    byte[] readUnchecked(Multihash hash, SegmentProbe probe) throws IOException {
+        return read(hash, probe);
+    }
+
+    private byte[] read(Multihash hash, SegmentProbe probe) throws IOException {
+        Location at = locate(hash);
+        while (at != null) {
+            byte[] bytes = probe == null || probe.reaches(at) ? readAt(hash, at, probe == null || at.isDamaged()) : null;
+            if (bytes != null) {
+                return bytes;
+            }
+            // compaction moves blocks; the index has the new location before the old file goes
+            Location now = locate(hash);
+            at = now == null || now.position() == at.position() ? null : now;
         }
-        for (int attempt = 0; ; attempt++) {
-            Location at = locate(hash);
-            if (at == null) {
+        return null;
+    }
+
+    private byte[] readAt(Multihash hash, Location at, boolean needsCheck) throws IOException {
+        BlockSegment segment = segments.get(at.segment());
+        if (segment == null) {
+            return null;
+        }
+        byte[] bytes = null;
+        String problem;
+        try {
+            bytes = segment.read(at);
+            problem = needsCheck && hash.verify(bytes) != Multihash.Verdict.MATCHES ? "its bytes do not match its hash" : null;
+        } catch (ClosedChannelException e) {
+            if (segments.get(at.segment()) == null) {
                 return null;
             }
-            Segment segment = segments.get(at.segment());
-            try {
-                if (segment != null) {
-                    return BlockRules.verified(cid, hash, segment.read(at));
-                }
-            } catch (java.nio.channels.ClosedChannelException e) {
-                LOG.debug("block {} was moved while it was read", cid);
-            } catch (IOException e) {
-                damaged.add(hash);
-                throw e;
-            }
-            // garbage collection moves blocks; the index knows the new place before the old one goes
-            if (attempt == 2) {
-                damaged.add(hash);
-                throw new IOException("block " + cid + " should lie in file " + at.segment() + ", which is not there");
-            }
+            throw e;
+        } catch (IOException e) {
+            problem = e.toString();
         }
+        boolean isDamaged = problem != null;
+        if (isDamaged && segment.isFirstDamage()) {
+            LOG.warn("block {} in {} is damaged: {}", BlockRules.quote(Cid.v1(Cid.RAW, hash)), segment.path(), problem);
+        }
+        if (isDamaged != at.isDamaged()) {
+            update(hash, at, current -> current.with(current.stamp(), isDamaged));
+            limitPending();
+        }
+        return isDamaged ? null : bytes;
+    }
+
+    /** Whether a power cut could lose the latest put of this block. */
+    boolean isUnsynced(Multihash hash) {
+        return pending.containsKey(hash);
+    }
+
+    SegmentProbe probe() {
+        return new SegmentProbe(segments);
     }
 
     /** Makes everything put before durable, and these changes with it, in one go. */
@@ -326,13 +331,17 @@ final class BlockStore implements Closeable {
         return gone;
     }
 
-    /** As {@link #locate}; while garbage is collected the block is kept from now on, if it is here. */
-    Location visit(Multihash hash) throws IOException {
+    /**
+     * As {@link #locate}, but null if the block is known to be damaged or its file is gone. A running garbage collection keeps the block
+     * from now on.
+     */
+    Location visit(Multihash hash, SegmentProbe probe) throws IOException {
         // must not fall between the look and the removal of forget()
         gate.readLock().lock();
         try {
             mark(hash);
-            return locate(hash);
+            Location at = locate(hash);
+            return at != null && !at.isDamaged() && probe.reaches(at) ? at : null;
         } finally {
             gate.readLock().unlock();
         }
@@ -345,46 +354,32 @@ final class BlockStore implements Closeable {
         }
     }
 
-    Iterable<Segment> segments() {
+    Iterable<BlockSegment> segments() {
         return segments.from(0);
     }
 
-    /** Moves what is alive in this file to the end of the last one, and deletes the file if it could be read to its end. */
-    void empty(Segment victim) throws IOException {
-        int at = Segment.HEADER;
-        for (Segment.Found found = victim.scan(at, 0); found != null; found = victim.scan(at, 0)) {
-            at = Segment.behind(found);
-            // no put may refresh the old place while the block moves
-            gate.writeLock().lock();
-            try {
-                move(victim, found);
-            } finally {
-                gate.writeLock().unlock();
+    /** Appends these bytes of a block again, if the index still has the block at that location. */
+    void move(Multihash hash, Location from, byte[] bytes) throws IOException {
+        // no put may refresh the old location while the block moves
+        gate.writeLock().lock();
+        try {
+            Location there = locate(hash);
+            if (there != null && there.position() == from.position()) {
+                append(hash, there, (byte) (there.flags() | Location.RELOCATED), ByteBuffer.wrap(bytes), there.stamp());
             }
-            // one file can hold a million small blocks
-            if (pending.size() >= PENDING_HARD) {
-                sync(new WriteBatch());
-            }
+        } finally {
+            gate.writeLock().unlock();
         }
-        sync(new WriteBatch());
-        if (at < victim.end()) {
-            LOG.warn("{} is damaged: its last {} bytes cannot be read, so it stays", victim.path, victim.end() - at);
-            return;
-        }
-        // an index that a crash lets know of blocks in a file that is gone would take them for stored
-        index.write(new WriteBatch(), true);
-        segments.delete(victim.id);
-        used = segments.bytes();
+        // one file can hold a million small blocks
+        limitPending();
     }
 
-    private void move(Segment victim, Segment.Found found) throws IOException {
-        Location there = locate(found.hash());
-        if (there != null && there.segment() == victim.id && there.at() == found.location().at()) {
-            byte[] bytes = victim.read(there);
-            synchronized (appendLock) {
-                pending.put(found.hash(), segments.append(found.hash(), there.leaf(), ByteBuffer.wrap(bytes), there.stamp()));
-            }
-        }
+    /** Deletes a file whose live blocks were moved and synced. */
+    void delete(BlockSegment file) throws IOException {
+        // the removal of its garbage from the index must be durable first
+        index.write(new WriteBatch(), true);
+        segments.delete(file.id());
+        used = segments.bytes();
     }
 
     @Override

@@ -17,6 +17,8 @@ import io.holdfast.spi.ipfs.BlockUpload;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.ipfs.IpfsCounts;
 import io.holdfast.spi.ipfs.PinProgress;
+import io.holdfast.spi.ipfs.ReadPace;
+import io.holdfast.spi.ipfs.Verification;
 import io.holdfast.spi.metric.MetricSink;
 import io.holdfast.spi.metric.MetricSource;
 import io.holdfast.spi.node.Node;
@@ -70,6 +72,8 @@ public final class EmbeddedIpfsConnector implements IpfsConnector, MetricSource 
     private final EmbeddedSettings settings;
     private final Clock clock;
     private final Set<PinJob> jobs = ConcurrentHashMap.newKeySet();
+    private final Set<CompletableFuture<Verification>> verifications = ConcurrentHashMap.newKeySet();
+    private final OpenUploads uploads;
     private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicBoolean syncing = new AtomicBoolean();
     private final IpfsCounts counts = new IpfsCounts();
@@ -89,6 +93,7 @@ public final class EmbeddedIpfsConnector implements IpfsConnector, MetricSource 
         this.stores = stores;
         this.settings = settings;
         this.clock = clock;
+        this.uploads = new OpenUploads(clock);
     }
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
@@ -105,7 +110,7 @@ public final class EmbeddedIpfsConnector implements IpfsConnector, MetricSource 
 
     @Activate
     void start() throws IOException {
-        index = stores.open("blocks");
+        index = IndexRecovery.open(stores);
         try {
             Path folder = node.data().resolve("blocks").resolve("segments");
             blocks = new BlockStore(folder, index, settings, clock);
@@ -114,7 +119,12 @@ public final class EmbeddedIpfsConnector implements IpfsConnector, MetricSource 
             throw e;
         }
         work = new Work("holdfast-ipfs-embedded");
-        pins = new PinTable(blocks, work, counts::changed);
+        try {
+            pins = new PinTable(blocks, work, counts::changed);
+        } catch (IOException | RuntimeException e) {
+            stop();
+            throw e;
+        }
     }
 
     @Deactivate
@@ -123,6 +133,8 @@ public final class EmbeddedIpfsConnector implements IpfsConnector, MetricSource 
             return;
         }
         work.stop();
+        // one that waits for its pace is in no queue
+        verifications.forEach(waiting -> waiting.completeExceptionally(Work.ended()));
         try (OrderedStore closedLast = index) {
             blocks.close();
         } catch (IOException e) {
@@ -142,14 +154,35 @@ public final class EmbeddedIpfsConnector implements IpfsConnector, MetricSource 
 
     @Override
     public CompletableFuture<Void> pin(Pin pin, LongConsumer progress) {
-        CompletableFuture<Void> result = new CompletableFuture<>();
+        return pin(pin, PinJob.Mode.PIN, progress);
+    }
+
+    @Override
+    public CompletableFuture<Void> pinStored(Pin pin, LongConsumer progress) {
+        return pin(pin, PinJob.Mode.STORED, progress);
+    }
+
+    @Override
+    public CompletableFuture<Void> repair(Pin pin, LongConsumer progress) {
+        return pin(pin, PinJob.Mode.REPAIR, progress);
+    }
+
+    private CompletableFuture<Void> pin(Pin pin, PinJob.Mode mode, LongConsumer progress) {
         List<PeerId> holders = pin.allocations() == null ? List.of() : pin.allocations();
-        PinJob job = new PinJob(blocks, pins, work, told -> new FetchWindow(() -> exchange, this::store, holders, told), pin,
-                progress, result);
+        PinJob job = new PinJob(blocks, pins, work,
+                (wakeUp, failed) -> new FetchWindow(() -> exchange, this::store, holders, wakeUp, failed), pin, mode, progress);
         jobs.add(job);
+        CompletableFuture<Void> result = job.begin();
         result.whenComplete((ok, e) -> jobs.remove(job));
-        job.begin();
         return counts.pinRequest(result);
+    }
+
+    @Override
+    public CompletableFuture<Verification> verify(Pin pin, ReadPace pace) {
+        CompletableFuture<Verification> result = new VerifyJob(blocks, pins, work, pin).begin(pace);
+        verifications.add(result);
+        result.whenComplete((verification, e) -> verifications.remove(result));
+        return result;
     }
 
     @Override
@@ -165,7 +198,7 @@ public final class EmbeddedIpfsConnector implements IpfsConnector, MetricSource 
     @Override
     public CompletableFuture<Void> unpin(Cid cid) {
         CompletableFuture<Void> result = new CompletableFuture<>();
-        pins.change(cid, PinTable.Kind.NONE, result);
+        pins.unpin(cid, result);
         return result;
     }
 
@@ -194,7 +227,7 @@ public final class EmbeddedIpfsConnector implements IpfsConnector, MetricSource 
 
     @Override
     public Feed<RepoGc> repoGc() {
-        return new GarbageCollection(blocks, work, this::underWay, clock, settings.gcGrace());
+        return new GarbageCollection(blocks, pins, work, this::underWay, uploads, clock, settings.gcGrace());
     }
 
     private Collection<Cid> underWay() {
@@ -253,7 +286,7 @@ public final class EmbeddedIpfsConnector implements IpfsConnector, MetricSource 
 
     @Override
     public CompletableFuture<BlockUpload> upload() {
-        return CompletableFuture.completedFuture(BlockUpload.ofEach((cid, data) -> put(cid, data, false)));
+        return CompletableFuture.completedFuture(uploads.open((cid, data) -> put(cid, data, false)));
     }
 
     private CompletableFuture<Void> put(Cid cid, ByteBuffer data, boolean isForeign) {
@@ -334,7 +367,8 @@ public final class EmbeddedIpfsConnector implements IpfsConnector, MetricSource 
         return work.call(() -> {
             byte[] bytes = blocks.get(cid);
             if (bytes == null) {
-                throw new ClusterException.NotFound("block not found: " + BlockRules.quote(cid));
+                throw new ClusterException.NotFound("block not found: " + BlockRules.quote(cid)
+                        + (blocks.locate(cid.multihash()) == null ? "" : ": its stored copy is damaged"));
             }
             return ByteBuffer.wrap(bytes);
         });

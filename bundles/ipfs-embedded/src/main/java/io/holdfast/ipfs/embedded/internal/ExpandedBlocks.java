@@ -1,9 +1,10 @@
 package io.holdfast.ipfs.embedded.internal;
 
-import io.holdfast.model.Cid;
 import io.holdfast.unixfs.BlockSet;
+import io.holdfast.unixfs.DagWalker.Step;
 import io.holdfast.unixfs.WalkScale;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -24,10 +25,11 @@ final class ExpandedBlocks implements AutoCloseable {
         this.blocks = new BlockSet(scale);
     }
 
-    /** Returns false only if the block was added before. */
-    boolean add(Cid cid) {
+    /** Returns false only if the block was added before with the same depth. */
+    boolean add(Step step) {
         try {
-            return blocks.add(cid.toBytes());
+            return blocks
+                    .add(ByteBuffer.allocate(Integer.BYTES + step.cid().size()).putInt(step.depth()).put(step.cid().toBytes()).array());
         } catch (UncheckedIOException e) {
             if (++restarts > MAX_RESTARTS) {
                 throw e;

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
@@ -34,26 +35,31 @@ final class FetchWindow implements AutoCloseable {
     private final Supplier<@Nullable BlockExchange> exchange;
     private final BlockReceiver store;
     private final Collection<PeerId> holders;
-    private final BiConsumer<Cid, @Nullable Throwable> told;
+    private final Runnable wakeUp;
+    private final BiConsumer<Cid, Throwable> failed;
     private final Map<Multihash, List<Step>> awaited = new HashMap<>();
-    private final Queue<Multihash> arrived = new ConcurrentLinkedQueue<>();
+    private final Queue<Arrival> arrived = new ConcurrentLinkedQueue<>();
     private final LongAdder bytes = new LongAdder();
     private int steps;
     private long blocks;
     private volatile @Nullable BlockSession session;
     private volatile boolean isClosed;
 
+    private record Arrival(Multihash hash, boolean isStored) {}
+
     /**
      * @param exchange gives null while there is none
      * @param holders  the members to ask first
-     * @param told     is called, on any thread, when a block is in the store, or with the reason when it cannot be got
+     * @param wakeUp   runs on any thread when a fetch has ended
+     * @param failed   first gets the reason, if the fetch has failed
      */
     FetchWindow(Supplier<@Nullable BlockExchange> exchange, BlockReceiver store, Collection<PeerId> holders,
-            BiConsumer<Cid, @Nullable Throwable> told) {
+            Runnable wakeUp, BiConsumer<Cid, Throwable> failed) {
         this.exchange = exchange;
         this.store = store;
         this.holders = holders;
-        this.told = told;
+        this.wakeUp = wakeUp;
+        this.failed = failed;
     }
 
     /** Whether no more may be asked for now. */
@@ -71,16 +77,19 @@ final class FetchWindow implements AutoCloseable {
         if (!BlockRules.canFetch(step.cid())) {
             throw new ClusterException.NotFound("members are asked only for CIDs of at most " + BlockRules.MAX_CID + " bytes");
         }
+        BlockSession members = open();
         steps++;
         Multihash hash = step.cid().multihash();
         List<Step> same = awaited.computeIfAbsent(hash, h -> new ArrayList<>(1));
         same.add(step);
         if (same.size() == 1) {
-            open().fetch(step.cid()).whenComplete((stored, e) -> {
-                if (e == null) {
-                    arrived.add(hash);
+            members.fetch(step.cid()).whenComplete((stored, e) -> {
+                // the pin must know of a failure before it can find the window idle
+                if (e != null) {
+                    failed.accept(step.cid(), e);
                 }
-                told.accept(step.cid(), e);
+                arrived.add(new Arrival(hash, e == null));
+                wakeUp.run();
             });
         }
     }
@@ -111,14 +120,15 @@ final class FetchWindow implements AutoCloseable {
 
     /** Returns the steps that waited for a fetched block; empty if no block has arrived. */
     List<Step> poll() {
-        Multihash hash = arrived.poll();
-        List<Step> came = hash == null ? null : awaited.remove(hash);
-        if (came == null) {
-            return List.of();
+        for (Arrival next = arrived.poll(); next != null; next = arrived.poll()) {
+            List<Step> came = Objects.requireNonNull(awaited.remove(next.hash()));
+            steps -= came.size();
+            if (next.isStored()) {
+                blocks++;
+                return came;
+            }
         }
-        steps -= came.size();
-        blocks++;
-        return came;
+        return List.of();
     }
 
     /** Stops what is under way; any thread. */

@@ -1,5 +1,7 @@
 package io.holdfast.ipfs.embedded.internal;
 
+import io.holdfast.ipfs.embedded.internal.segment.BlockSegment;
+import io.holdfast.ipfs.embedded.internal.segment.Location;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.Multihash;
@@ -7,16 +9,12 @@ import io.holdfast.model.RepoGc;
 import io.holdfast.spi.store.OrderedStore;
 import io.holdfast.spi.store.WriteBatch;
 import io.holdfast.spi.stream.Feed;
-import io.holdfast.unixfs.DagWalker;
-import io.holdfast.unixfs.DagWalker.Step;
-import io.holdfast.unixfs.MalformedBlockException;
-import io.holdfast.unixfs.UnixFs;
-import io.holdfast.unixfs.WalkScale;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,44 +25,50 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Stream;
 
 /**
- * Mark, sweep, move: a step at each pull. Kept are blocks below pins, below pins under way, put within the grace time, or put or
- * looked at by a pin since it began. Closed half-way it leaves everything in order.
+ * Marks, sweeps and compacts, one step at each pull. It keeps the blocks of pins, of unfinished pins and repairs, and of open uploads. It
+ * also keeps young blocks, and those that were put or visited since it began. It may be closed at any step.
  */
 final class GarbageCollection implements Feed<RepoGc> {
-    private static final Logger LOG = LoggerFactory.getLogger(GarbageCollection.class);
     private static final long SLICE_NANOS = 20_000_000;
-    private static final int MAX_WARNINGS = 100;
+    /** After the index has lost its pins, the tracker gets this long to pin them again. */
+    private static final Duration REPIN_TIME = Duration.ofHours(2);
+    private static final int KEEP_ALL = Integer.MIN_VALUE;
 
-    private enum Phase { BEGIN, PINS, MARK, SWEEP, MOVE, END }
+    private enum Phase { BEGIN, MARK, SWEEP, MOVE, END }
 
     private final BlockStore blocks;
+    private final PinTable pins;
     private final Work work;
     private final Supplier<Collection<Cid>> underWay;
+    private final OpenUploads uploads;
     private final Clock clock;
     private final Duration grace;
-    private final DagWalker walker = new DagWalker(WalkScale.STORE);
-    private final ExpandedBlocks expanded = new ExpandedBlocks(WalkScale.STORE);
+    private final Queue<Cid> unfinished = new ArrayDeque<>();
+    private final Queue<RepoGc> lines = new ArrayDeque<>();
     private final Map<Integer, Long> alive = new HashMap<>();
     /** The emptiest first: on a full disk, they make room for the live blocks of the others. */
-    private final Queue<Segment> toEmpty = new PriorityQueue<>(Comparator.comparingLong(segment -> alive.getOrDefault(segment.id, 0L)));
+    private final Queue<BlockSegment> toEmpty =
+            new PriorityQueue<>(Comparator.comparingLong(segment -> alive.getOrDefault(segment.id(), 0L)));
     private Phase phase = Phase.BEGIN;
     private Marks marks;
+    private PinMarker marker;
     private OrderedStore.Snapshot snapshot;
     private OrderedStore.Cursor cursor;
     private int keepFrom;
     private int newest;
-    private long malformed;
     private boolean closed;
 
-    /** @param underWay roots of the pins that have begun and are not yet on disk */
-    GarbageCollection(BlockStore blocks, Work work, Supplier<Collection<Cid>> underWay, Clock clock, Duration grace) {
+    /** @param underWay the roots of the pins that have begun and are not on disk yet */
+    GarbageCollection(BlockStore blocks, PinTable pins, Work work, Supplier<Collection<Cid>> underWay, OpenUploads uploads, Clock clock,
+            Duration grace) {
         this.blocks = blocks;
+        this.pins = pins;
         this.work = work;
         this.underWay = underWay;
+        this.uploads = uploads;
         this.clock = clock;
         this.grace = grace;
     }
@@ -84,20 +88,18 @@ final class GarbageCollection implements Feed<RepoGc> {
         if (closed) {
             throw new IllegalStateException("the garbage collection is closed");
         }
-        List<RepoGc> removed = new ArrayList<>();
         long end = System.nanoTime() + SLICE_NANOS;
-        while (phase != Phase.END && removed.isEmpty() && System.nanoTime() - end < 0) {
+        while (phase != Phase.END && lines.isEmpty() && System.nanoTime() - end < 0) {
             switch (phase) {
                 case BEGIN -> begin();
-                case PINS -> nextPin();
-                case MARK -> mark(walker.next());
-                case SWEEP -> sweep(max, removed);
+                case MARK -> mark();
+                case SWEEP -> sweep(max);
                 case MOVE -> moveOne();
                 case END -> { }
             }
         }
-        if (phase == Phase.END || !removed.isEmpty()) {
-            result.complete(removed);
+        if (phase == Phase.END || !lines.isEmpty()) {
+            result.complete(Stream.generate(lines::remove).limit(Math.min(max, lines.size())).toList());
         } else {
             work.run(result, () -> slice(max, result));
         }
@@ -108,75 +110,70 @@ final class GarbageCollection implements Feed<RepoGc> {
         if (marks == null) {
             throw new ClusterException.Refused("garbage is being collected already");
         }
-        // first what is under way, then what is pinned: so a pin that ends in between is in either
-        underWay.get().forEach(root -> walker.push(new Step(root, Step.UNLIMITED)));
+        marker = new PinMarker(blocks, marks, this::report);
+        // content goes from an upload to a pin job to a pin. Looking in that order finds it in at least one of them
+        keepFrom = youngestGarbage();
+        unfinished.addAll(underWay.get());
         blocks.sync(new WriteBatch());
-        keepFrom = (int) Math.max(0, clock.instant().minus(grace).getEpochSecond());
         newest = blocks.activeSegment();
-        open(Keys.PINS, Keys.PINS_END);
+        open(pins.snapshot(), Keys.HOLDS, Keys.PINS_END);
         phase = Phase.MARK;
-        afterMark();
     }
 
-    private void open(byte[] from, byte[] to) throws IOException {
+    /** The latest stamp of a block that may go. */
+    private int youngestGarbage() throws IOException {
+        int stamp = (int) Math.max(0, clock.instant().minus(grace).getEpochSecond());
+        stamp = Math.min(stamp, uploads.oldestStart().map(blocks::stampBefore).orElse(stamp));
+        byte[] value = blocks.index().get(Keys.PINS_LOST);
+        Instant lost = value == null ? Instant.EPOCH : Instant.ofEpochSecond(ByteBuffer.wrap(value).getInt());
+        if (value != null && Duration.between(lost, clock.instant()).abs().compareTo(REPIN_TIME) < 0) {
+            report("the embedded node lost its list of pins at " + lost + ". All blocks stay until " + lost.plus(REPIN_TIME));
+            return KEEP_ALL;
+        }
+        return stamp;
+    }
+
+    private void report(String error) {
+        lines.add(new RepoGc(null, error));
+    }
+
+    private void open(OrderedStore.Snapshot next, byte[] from, byte[] to) throws IOException {
         release();
-        snapshot = blocks.index().snapshot();
+        snapshot = next;
         cursor = snapshot.range(from, to);
     }
 
-    private void nextPin() throws IOException {
-        if (!cursor.next()) {
-            walker.close();
-            expanded.close();
-            open(Keys.BLOCKS, Keys.BLOCKS_END);
-            phase = Phase.SWEEP;
+    private void mark() throws IOException {
+        if (marker.advance()) {
             return;
         }
-        Cid root = Keys.cid(cursor.key());
-        if (cursor.value()[0] == 'd') {
-            marks.add(root.multihash());
+        Cid root = unfinished.poll();
+        if (root != null) {
+            markUnfinished(root);
+        } else if (!cursor.next()) {
+            marker.close();
+            open(blocks.index().snapshot(), Keys.BLOCKS, Keys.BLOCKS_END);
+            phase = Phase.SWEEP;
+        } else if (cursor.key()[0] == Keys.PINS[0]) {
+            marker.begin(Keys.cid(cursor.key()), PinEntry.ofBytes(cursor.value()));
         } else {
-            walker.push(new Step(root, Step.UNLIMITED));
-            phase = Phase.MARK;
+            markUnfinished(Keys.cid(cursor.key()));
         }
     }
 
-    private void mark(Step step) throws IOException {
-        Cid cid = step.cid();
-        Location at = blocks.locate(cid.multihash());
-        boolean leaf = cid.codec() == Cid.RAW || at != null && at.leaf() == cid.codec();
-        // a later put of a missing block marks it
-        if (at != null) {
-            marks.add(cid.multihash());
-        }
-        // a block that was merely put or looked at is marked, but not what lies below it: so a second set says where this walk was
-        if (!leaf && UnixFs.canWalk(cid) && expanded.add(cid)) {
-            try {
-                byte[] bytes = blocks.get(cid);
-                if (bytes != null) {
-                    walker.expand(step, ByteBuffer.wrap(bytes));
-                }
-            } catch (MalformedBlockException e) {
-                if (++malformed <= MAX_WARNINGS) {
-                    LOG.warn("pinned block {} cannot be walked, what lies below it may go: {}", BlockRules.quote(cid), e.getMessage());
-                }
-            }
-        }
-        afterMark();
-    }
-
-    private void afterMark() {
-        if (!walker.hasNext()) {
-            phase = Phase.PINS;
+    /** A recorded pin covers the same blocks, and knows its extent. */
+    private void markUnfinished(Cid root) throws IOException {
+        if (PinTable.Kind.of(snapshot.get(Keys.pin(root))) != PinTable.Kind.RECURSIVE) {
+            marker.beginUnfinished(root);
         }
     }
 
     /** What seems to come from the future is old: the system's clock was set back since. */
     private boolean isYoung(int stamp) {
-        return stamp > keepFrom && stamp <= clock.instant().plus(grace).getEpochSecond();
+        return keepFrom == KEEP_ALL || stamp > keepFrom && stamp <= clock.instant().plus(grace).getEpochSecond();
     }
 
-    private void sweep(int max, List<RepoGc> removed) throws IOException {
+    private void sweep(int max) throws IOException {
         int n = Math.min(max, 512);
         Multihash[] hashes = new Multihash[n];
         Location[] seen = new Location[n];
@@ -186,7 +183,7 @@ final class GarbageCollection implements Feed<RepoGc> {
             Location at = Location.ofBytes(cursor.value());
             hashes[found] = Keys.hash(cursor.key());
             seen[found] = at;
-            if (isYoung(at.stamp()) || marks.contains(hashes[found])) {
+            if (isYoung(at.stamp()) || marker.mayBeNeeded(at) || marks.contains(hashes[found])) {
                 live(at);
             } else {
                 found++;
@@ -195,7 +192,7 @@ final class GarbageCollection implements Feed<RepoGc> {
         boolean[] gone = blocks.forget(hashes, seen, found);
         for (int i = 0; i < found; i++) {
             if (gone[i]) {
-                removed.add(new RepoGc(Cid.v1(Cid.RAW, hashes[i]), ""));
+                lines.add(new RepoGc(Cid.v1(Cid.RAW, hashes[i]), ""));
             } else {
                 live(seen[i]);
             }
@@ -214,20 +211,20 @@ final class GarbageCollection implements Feed<RepoGc> {
 
     // a file less than half alive is worth copying what lives
     private void plan() {
-        for (Segment segment : blocks.segments()) {
-            if (segment.id < newest && alive.getOrDefault(segment.id, 0L) * 2 < segment.end()) {
+        for (BlockSegment segment : blocks.segments()) {
+            if (segment.id() < newest && alive.getOrDefault(segment.id(), 0L) * 2 < segment.end()) {
                 toEmpty.add(segment);
             }
         }
     }
 
     private void moveOne() throws IOException {
-        Segment next = toEmpty.poll();
+        BlockSegment next = toEmpty.poll();
         if (next == null) {
             phase = Phase.END;
             close();
         } else {
-            blocks.empty(next);
+            new SegmentCompaction(blocks, next).run();
         }
     }
 
@@ -245,9 +242,8 @@ final class GarbageCollection implements Feed<RepoGc> {
             closed = phase != Phase.END;
             phase = Phase.END;
             release();
-            walker.close();
-            expanded.close();
             if (marks != null) {
+                marker.close();
                 blocks.endMarking();
                 marks.close();
                 marks = null;

@@ -1,5 +1,7 @@
 package io.holdfast.ipfs.embedded.internal;
 
+import io.holdfast.ipfs.embedded.internal.segment.Location;
+import io.holdfast.ipfs.embedded.internal.segment.SegmentProbe;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.Multihash;
@@ -14,20 +16,35 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that all blocks of a pin are stored, and then records the pin. It works in time slices and does not read known leaves.
- * It fetches missing blocks from other members, and continues with their siblings meanwhile.
+ * Checks that all blocks of a pin are stored, and then records the pin. It walks the DAG even if the CID is pinned already, in time slices.
+ * It fetches missing and damaged blocks from other members, and continues with their siblings meanwhile.
  */
 @NullMarked
 final class PinJob {
     private static final long SLICE_NANOS = 10_000_000;
-    private static final int REPORT_EVERY = 256;
+    /** Names a step whose first read has failed. The walk has visited the unnamed step already, and would skip it. */
+    private static final String SECOND_READ = "second read";
+
+    enum Mode {
+        /** Reads only blocks with links. For the others it trusts the index. */
+        PIN,
+        /** As {@link #PIN}, but fetches nothing. */
+        STORED,
+        /** Reads and checks every block. If no member has one of them, it still replaces the others, and then fails. */
+        REPAIR
+    }
+
+    /** Opens the window, with its two callbacks. */
+    interface Fetches {
+        FetchWindow open(Runnable wakeUp, BiConsumer<Cid, Throwable> failed);
+    }
 
     private final BlockStore blocks;
     private final PinTable pins;
@@ -35,27 +52,29 @@ final class PinJob {
     private final FetchWindow fetches;
     private final Cid root;
     private final int maxDepth;
-    private final PinTable.Kind kind;
+    private final Mode mode;
     private final LongConsumer progress;
-    private final CompletableFuture<Void> result;
+    private final CompletableFuture<Void> result = new CompletableFuture<>();
     private final DagWalker walker = new DagWalker(WalkScale.DAG);
+    private final SegmentProbe probe;
     /** How often there was a reason to go on since the walk last stood still. */
     private final AtomicInteger signals = new AtomicInteger();
+    private final AtomicReference<@Nullable ClusterException> firstLoss = new AtomicReference<>();
+    private PinExtent extent = PinExtent.EMPTY;
+    private boolean hasLinks;
     private long seen;
     private volatile long told;
 
-    /** @param fetches opens the window, which reports each fetched block to its argument */
-    PinJob(BlockStore blocks, PinTable pins, Work work, Function<BiConsumer<Cid, @Nullable Throwable>, FetchWindow> fetches, Pin pin,
-            LongConsumer progress, CompletableFuture<Void> result) {
+    PinJob(BlockStore blocks, PinTable pins, Work work, Fetches fetches, Pin pin, Mode mode, LongConsumer progress) {
         this.blocks = blocks;
         this.pins = pins;
         this.work = work;
-        this.fetches = fetches.apply(this::fetched);
+        this.fetches = fetches.open(this::goOn, this::fetchFailed);
         this.root = pin.cid();
-        this.kind = PinTable.Kind.ofDepth(pin.maxDepth());
         this.maxDepth = pin.maxDepth();
+        this.mode = mode;
         this.progress = progress;
-        this.result = result;
+        this.probe = blocks.probe();
     }
 
     Cid root() {
@@ -67,24 +86,40 @@ final class PinJob {
     }
 
     private void tell() {
-        told = seen;
-        progress.accept(seen);
+        if (seen > told) {
+            told = seen;
+            progress.accept(seen);
+        }
     }
 
-    void begin() {
-        work.run(result, () -> {
-            if (pins.kind(root) == kind) {
-                // behind an unpin that is on its way to the disk
-                pins.change(root, kind, result);
-            } else {
-                walker.push(new Step(root, maxDepth));
-                goOn();
-            }
-        });
+    CompletableFuture<Void> begin() {
         result.whenComplete((pinned, e) -> {
             fetches.close();
             walker.close();
         });
+        work.run(result, () -> {
+            walker.push(new Step(root, maxDepth));
+            if (mode == Mode.REPAIR && pins.kind(root) != PinTable.Kind.ofDepth(maxDepth)) {
+                holdAndGoOn();
+            } else {
+                goOn();
+            }
+        });
+        return result;
+    }
+
+    /** No pin protects the good blocks if this repair fails, so a hold must. */
+    private void holdAndGoOn() {
+        CompletableFuture<Void> held = new CompletableFuture<>();
+        result.whenComplete((pinned, e) -> held.cancel(false));
+        held.whenComplete((ok, e) -> {
+            if (e == null) {
+                goOn();
+            } else {
+                result.completeExceptionally(e);
+            }
+        });
+        pins.hold(root, held);
     }
 
     /** Any thread; only one slice runs at a time. */
@@ -102,15 +137,25 @@ final class PinJob {
                 if (work.stopping()) {
                     throw Work.ended();
                 }
+                tell();
                 work.run(result, this::slice);
                 return;
             }
         }
         tell();
         if (!walker.hasNext() && fetches.isIdle()) {
-            pins.change(root, kind, result);
+            finish();
         } else if (!signals.compareAndSet(before, 0)) {
             work.run(result, this::slice);
+        }
+    }
+
+    private void finish() {
+        ClusterException loss = firstLoss.get();
+        if (loss == null) {
+            pins.pin(root, PinEntry.of(maxDepth, hasLinks ? extent : PinExtent.UNKNOWN), result);
+        } else {
+            result.completeExceptionally(loss);
         }
     }
 
@@ -118,20 +163,25 @@ final class PinJob {
     private boolean step() throws IOException {
         List<Step> arrived = fetches.poll();
         for (Step step : arrived) {
-            visitOrFetch(step);
+            if (visit(step) != null) {
+                throw missing(step.cid(), new ClusterException.NotFound("it is unreadable although it was just stored"));
+            }
         }
         Step next = fetches.isFull() ? null : walker.next();
         if (next == null) {
             // more blocks may have arrived, and no further signal comes for them
             return !arrived.isEmpty();
         }
-        visitOrFetch(next);
+        Step lacking = mode == Mode.REPAIR && !walker.visit(next) ? null : visit(next);
+        if (lacking != null) {
+            fetch(lacking);
+        }
         return true;
     }
 
-    private void visitOrFetch(Step step) throws IOException {
-        if (visit(step)) {
-            return;
+    private void fetch(Step step) {
+        if (mode == Mode.STORED) {
+            throw missing(step.cid(), new ClusterException.NotFound("it is not stored on this peer"));
         }
         try {
             fetches.fetch(step);
@@ -140,54 +190,47 @@ final class PinJob {
         }
     }
 
-    private void fetched(Cid cid, @Nullable Throwable e) {
-        if (e == null) {
-            goOn();
-        } else {
-            result.completeExceptionally(missing(cid, ClusterException.of(e)));
+    private void fetchFailed(Cid cid, Throwable e) {
+        ClusterException failure = missing(cid, ClusterException.of(e));
+        firstLoss.compareAndSet(null, failure);
+        if (mode != Mode.REPAIR || !(failure instanceof ClusterException.NotFound)) {
+            result.completeExceptionally(failure);
         }
     }
 
-    /** False = the block is not here. */
-    private boolean visit(Step step) throws IOException {
+    /** Returns null if the block is stored, or else the step to fetch. */
+    private @Nullable Step visit(Step step) throws IOException {
         Cid cid = step.cid();
-        if (cid.multihash().code() == Multihash.IDENTITY) {
-            descend(step);
-            return true;
+        boolean isInner = true;
+        if (cid.multihash().code() != Multihash.IDENTITY) {
+            Location at = blocks.visit(cid.multihash(), probe);
+            if (at == null) {
+                return step;
+            }
+            seen++;
+            extent = extent.with(at);
+            isInner = step.depth() != 0 && !at.isLeaf(cid);
         }
-        Location at = blocks.visit(cid.multihash());
-        if (at == null) {
-            return false;
+        // a repair has skipped repeated steps already
+        boolean needsRead = mode == Mode.REPAIR || (isInner && (cid.equals(root) || walker.visit(step)));
+        byte[] bytes = needsRead ? blocks.get(cid) : null;
+        if (needsRead && bytes == null) {
+            return new Step(cid, step.depth(), step.from(), step.to(), SECOND_READ);
         }
-        if (++seen % REPORT_EVERY == 0) {
-            tell();
+        if (bytes != null && isInner) {
+            expand(step, bytes);
         }
-        if (step.depth() != 0 && cid.codec() != Cid.RAW && at.leaf() != cid.codec()) {
-            descend(step);
-        }
-        return true;
+        return null;
     }
 
-    private void descend(Step step) throws IOException {
-        Cid cid = step.cid();
-        if (!cid.equals(root) && (!walker.visit(step) || knownWhole(cid))) {
-            return;
-        }
-        byte[] bytes = blocks.get(cid);
-        if (bytes == null) {
-            throw missing(cid, new ClusterException.NotFound("it is damaged"));
-        }
+    private void expand(Step step, byte[] bytes) {
+        hasLinks = true;
         try {
             walker.expand(step, ByteBuffer.wrap(bytes));
         } catch (MalformedBlockException e) {
             throw new ClusterException.Refused(
-                    "block " + BlockRules.quote(cid) + " cannot be walked (needed by " + root + "): " + e.getMessage());
+                    "block " + BlockRules.quote(step.cid()) + " cannot be walked (needed by " + root + "): " + e.getMessage());
         }
-    }
-
-    /** Another pin vouches for this part; not while garbage is collected, when that pin may just be going. */
-    private boolean knownWhole(Cid cid) throws IOException {
-        return kind == PinTable.Kind.RECURSIVE && !blocks.isMarking() && pins.kind(cid) == PinTable.Kind.RECURSIVE;
     }
 
     private ClusterException missing(Cid cid, ClusterException why) {

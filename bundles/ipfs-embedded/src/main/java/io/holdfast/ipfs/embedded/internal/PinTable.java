@@ -9,9 +9,11 @@ import io.holdfast.spi.store.WriteBatch;
 import io.holdfast.spi.stream.Feed;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +40,11 @@ final class PinTable {
             return maxDepth == 0 ? DIRECT : maxDepth < 0 ? RECURSIVE : LIMITED;
         }
 
-        private static Kind of(byte[] value) {
+        byte code() {
+            return code;
+        }
+
+        static Kind of(byte[] value) {
             for (Kind kind : values()) {
                 if (value != null && value[0] == kind.code) {
                     return kind;
@@ -60,7 +66,8 @@ final class PinTable {
         }
     }
 
-    private record Change(Cid cid, Kind kind, CompletableFuture<Void> result) {
+    /** @param value the stored pin; null for an unpin or a hold */
+    private record Change(Cid cid, byte[] value, boolean isHold, CompletableFuture<Void> result) {
     }
 
     private final BlockStore blocks;
@@ -68,12 +75,19 @@ final class PinTable {
     private final LongConsumer counter;
     private final Queue<Change> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean running = new AtomicBoolean();
+    private final Object commitLock = new Object();
+    /** Holds are rare, so most changes need not remove one. */
+    private boolean mayHaveHolds;
 
     /** @param counter is told how many pins there are more than before; negative = less */
-    PinTable(BlockStore blocks, Work work, LongConsumer counter) {
+    PinTable(BlockStore blocks, Work work, LongConsumer counter) throws IOException {
         this.blocks = blocks;
         this.work = work;
         this.counter = counter;
+        try (OrderedStore.Snapshot snapshot = blocks.index().snapshot();
+                OrderedStore.Cursor holds = snapshot.range(Keys.HOLDS, Keys.HOLDS_END)) {
+            mayHaveHolds = holds.next();
+        }
     }
 
     /** How this CID is pinned on disk. */
@@ -81,10 +95,30 @@ final class PinTable {
         return Kind.of(blocks.index().get(Keys.pin(cid)));
     }
 
-    /** Completes the result when this is on disk, with all blocks put before. */
-    void change(Cid cid, Kind kind, CompletableFuture<Void> result) {
-        waiting.add(new Change(cid, kind, result));
+    /** Completes the result when the pin is on disk, with all blocks that were put before. */
+    void pin(Cid cid, PinEntry pin, CompletableFuture<Void> result) {
+        change(new Change(cid, pin.toBytes(), false, result));
+    }
+
+    void unpin(Cid cid, CompletableFuture<Void> result) {
+        change(new Change(cid, null, false, result));
+    }
+
+    /** Protects the stored blocks below this CID from garbage collection until its next pin or unpin. The CID does not count as pinned. */
+    void hold(Cid cid, CompletableFuture<Void> result) {
+        change(new Change(cid, null, true, result));
+    }
+
+    private void change(Change change) {
+        waiting.add(change);
         kick();
+    }
+
+    /** Waits for the running write. It may record a pin that was cancelled too late, and that no job protects any more. */
+    OrderedStore.Snapshot snapshot() throws IOException {
+        synchronized (commitLock) {
+            return blocks.index().snapshot();
+        }
     }
 
     private void kick() {
@@ -112,39 +146,59 @@ final class PinTable {
 
     private void commit() {
         List<Change> round = new ArrayList<>();
-        Map<Cid, Change> last = new HashMap<>();
-        for (Change c = waiting.poll(); c != null; c = round.size() < MAX_ROUND ? waiting.poll() : null) {
-            // who has cancelled a pin does not want it
-            if (!c.result().isDone()) {
-                round.add(c);
-                last.put(c.cid(), c);
-            }
-        }
         try {
-            WriteBatch batch = new WriteBatch();
-            long more = 0;
-            for (Change c : last.values()) {
-                byte[] key = Keys.pin(c.cid());
-                Kind old = Kind.of(blocks.index().get(key));
-                if (old == c.kind()) {
-                    continue;
+            synchronized (commitLock) {
+                for (Change c = waiting.poll(); c != null; c = round.size() < MAX_ROUND ? waiting.poll() : null) {
+                    // the caller of a cancelled change does not want it
+                    if (!c.result().isDone()) {
+                        round.add(c);
+                    }
                 }
-                if (c.kind() == Kind.NONE) {
-                    batch.delete(key);
-                    more--;
-                } else {
-                    batch.put(key, new byte[] {c.kind().code});
-                    more += old == Kind.NONE ? 1 : 0;
-                }
-            }
-            if (!batch.isEmpty()) {
-                blocks.sync(batch);
-                counter.accept(more);
+                write(round);
             }
             round.forEach(c -> c.result().complete(null));
         } catch (IOException | RuntimeException e) {
             round.forEach(c -> c.result().completeExceptionally(Work.failure(e)));
         }
+    }
+
+    private void write(List<Change> round) throws IOException {
+        WriteBatch batch = new WriteBatch();
+        Map<Cid, byte[]> values = new HashMap<>();
+        for (Change c : round) {
+            if (c.isHold()) {
+                mayHaveHolds = true;
+                batch.put(Keys.hold(c.cid()), new byte[] {1});
+                continue;
+            }
+            if (mayHaveHolds) {
+                batch.delete(Keys.hold(c.cid()));
+            }
+            values.put(c.cid(), c.value());
+        }
+        long more = 0;
+        for (Map.Entry<Cid, byte[]> pin : values.entrySet()) {
+            more += change(batch, Keys.pin(pin.getKey()), pin.getValue());
+        }
+        // an unchanged pin needs the sync too: some of its blocks may have been replaced
+        if (!batch.isEmpty() || values.values().stream().anyMatch(Objects::nonNull)) {
+            blocks.sync(batch);
+            counter.accept(more);
+        }
+    }
+
+    /** Returns the change in the number of pins. */
+    private int change(WriteBatch batch, byte[] key, byte[] value) throws IOException {
+        byte[] old = blocks.index().get(key);
+        if (Arrays.equals(old, value)) {
+            return 0;
+        }
+        if (value == null) {
+            batch.delete(key);
+            return -1;
+        }
+        batch.put(key, value);
+        return old == null ? 1 : 0;
     }
 
     /** All pins of these modes in the order of their CIDs, on a snapshot. */

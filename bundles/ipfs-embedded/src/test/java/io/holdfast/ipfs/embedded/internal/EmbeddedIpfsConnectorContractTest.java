@@ -1,8 +1,10 @@
 package io.holdfast.ipfs.embedded.internal;
 
 import io.holdfast.spi.ipfs.IpfsConnector;
+import io.holdfast.testkit.ipfs.BlockFaults;
 import io.holdfast.testkit.ipfs.IpfsConnectorContract;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -10,23 +12,25 @@ import org.junit.jupiter.api.io.TempDir;
 class EmbeddedIpfsConnectorContractTest extends IpfsConnectorContract {
     @TempDir
     Path data;
-    private Stores stores;
-    private EmbeddedIpfsConnector connector;
+    private DamageableNode node;
 
     @BeforeEach
     void open() throws Exception {
-        stores = new Stores(data);
-        connector = stores.connector();
+        node = new DamageableNode(data, Stores.SETTINGS);
     }
 
     @AfterEach
     void close() {
-        connector.stop();
-        stores.close();
+        node.close();
     }
 
     @Override
     protected IpfsConnector connector() {
-        return connector;
+        return node.ipfs;
+    }
+
+    @Override
+    protected Optional<BlockFaults> faults() {
+        return Optional.of(node);
     }
 }

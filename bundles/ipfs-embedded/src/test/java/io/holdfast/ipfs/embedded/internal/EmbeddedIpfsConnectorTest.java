@@ -4,6 +4,7 @@ import static io.holdfast.testkit.tracker.PinTrackerFixture.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.ipfs.embedded.internal.segment.BlockSegment;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.IpfsPin;
@@ -466,7 +467,7 @@ class EmbeddedIpfsConnectorTest {
         byte[] bytes = new byte[1000];
         Cid cid = Cid.ofRaw(bytes);
         ipfs.putBlock(cid, ByteBuffer.wrap(bytes)).join();
-        damage(Segment.path(data.resolve("blocks/segments"), 1), 500);
+        damage(BlockSegment.path(data.resolve("blocks/segments"), 1), 500);
         assertThatThrownBy(() -> ipfs.getBlock(cid).join()).hasMessageContaining("damaged");
         ipfs.putBlock(cid, ByteBuffer.wrap(bytes)).join();
         assertThat(ipfs.getBlock(cid).join()).isEqualTo(ByteBuffer.wrap(bytes));
@@ -502,7 +503,7 @@ class EmbeddedIpfsConnectorTest {
         dag.putInto(ipfs);
         ipfs.pin(Dags.recursive(dag.root()), n -> { }).join();
         ipfs.stop();
-        Path last = Segment.path(data.resolve("blocks/segments"), 1);
+        Path last = BlockSegment.path(data.resolve("blocks/segments"), 1);
         long whole = Files.size(last);
         Files.write(last, new byte[] {0, 0, 1, 0, 1, 2, 3, 4, 5, 6, 7}, StandardOpenOption.APPEND);
         ipfs = stores.connector();
@@ -517,11 +518,11 @@ class EmbeddedIpfsConnectorTest {
     @Test
     void cutsOffAnUnfinishedWriteThatWasTheFirstOfItsFile() throws Exception {
         ipfs.stop();
-        Path first = Segment.path(data.resolve("blocks/segments"), 1);
-        Segment.create(Files.createDirectories(first.getParent()), 1).close();
+        Path first = BlockSegment.path(data.resolve("blocks/segments"), 1);
+        BlockSegment.create(Files.createDirectories(first.getParent()), 1).close();
         Files.write(first, new byte[] {0, 0, 1, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9}, StandardOpenOption.APPEND);
         ipfs = stores.connector();
-        assertThat(Files.size(first)).isEqualTo(Segment.HEADER);
+        assertThat(Files.size(first)).isEqualTo(BlockSegment.HEADER);
     }
 
     @Test
@@ -531,7 +532,7 @@ class EmbeddedIpfsConnectorTest {
         Dags.Dag dag = Dags.file(13, 50_000, true);
         dag.putInto(ipfs);
         ipfs.stop();
-        Path file = Segment.path(data.resolve("blocks/segments"), 1);
+        Path file = BlockSegment.path(data.resolve("blocks/segments"), 1);
         damage(file, 500);
         Files.delete(data.resolve("blocks/segments/index"));
         ipfs = stores.connector();
@@ -539,7 +540,7 @@ class EmbeddedIpfsConnectorTest {
     }
 
     @Test
-    void keepsAFileThatItCannotReadToTheEnd() throws Exception {
+    void keepsTheLiveBlocksBehindADamagedLength() throws Exception {
         byte[] damaged = new byte[1000];
         ipfs.putBlock(Cid.ofRaw(damaged), ByteBuffer.wrap(damaged)).join();
         Dags.Dag kept = Dags.file(14, 50_000, true);
@@ -549,7 +550,7 @@ class EmbeddedIpfsConnectorTest {
             Dags.file(300 + i, 1_000_000, true).putInto(ipfs);
         }
         // the length of the first record: where the next one begins is not known any more
-        damage(Segment.path(data.resolve("blocks/segments"), 1), Segment.HEADER);
+        damage(BlockSegment.path(data.resolve("blocks/segments"), 1), BlockSegment.HEADER);
         reopenIn(Stores.SETTINGS, Duration.ofHours(2));
         gc();
         kept.blocks().keySet().forEach(cid -> assertThat(ipfs.getBlock(cid)).succeedsWithin(Duration.ofMinutes(1)));
@@ -565,16 +566,8 @@ class EmbeddedIpfsConnectorTest {
         ipfs = new EmbeddedIpfsConnector(stores.node, index, Stores.SETTINGS, Clock.fixed(Instant.now().plus(Duration.ofHours(2)), ZoneOffset.UTC));
         ipfs.start();
         gc();
-        assertThat(Segment.path(data.resolve("blocks/segments"), 1)).doesNotExist();
+        assertThat(BlockSegment.path(data.resolve("blocks/segments"), 1)).doesNotExist();
         assertThat(index.any()).isFalse();
-    }
-
-    @Test
-    void refusesFilesOfAnotherFormat() throws Exception {
-        ipfs.stop();
-        Files.write(Segment.path(data.resolve("blocks/segments"), 1), new byte[100]);
-        assertThatThrownBy(() -> stores.connector()).isInstanceOf(IOException.class).hasMessageContaining("format");
-        Files.delete(Segment.path(data.resolve("blocks/segments"), 1));
     }
 
     @Test

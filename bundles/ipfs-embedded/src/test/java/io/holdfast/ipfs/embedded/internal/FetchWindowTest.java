@@ -19,11 +19,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FetchWindowTest {
     private final Deque<CompletableFuture<ByteBuffer>> asked = new ArrayDeque<>();
-    private final List<Throwable> told = new ArrayList<>();
+    private final List<Throwable> failures = new ArrayList<>();
     private final FetchWindow missing = new FetchWindow(() -> new FakeExchange(cid -> {
         asked.add(new CompletableFuture<>());
         return asked.getLast();
-    }), (cid, block) -> CompletableFuture.completedFuture(null), List.of(), (cid, e) -> told.add(e));
+    }), (cid, block) -> CompletableFuture.completedFuture(null), List.of(), () -> {}, (cid, e) -> failures.add(e));
     private int last;
 
     private void fill() {
@@ -59,13 +59,13 @@ class FetchWindowTest {
         asked.remove().complete(ByteBuffer.allocate(1));
         assertThat(missing.poll()).hasSize(2);
         assertThat(missing.isIdle()).isTrue();
-        assertThat(told).containsOnlyNulls();
+        assertThat(failures).isEmpty();
     }
 
     @Test
     void saysThatThereIsNoNetwork() {
         FetchWindow alone = new FetchWindow(() -> null, (cid, block) -> CompletableFuture.completedFuture(null), List.of(),
-                (cid, e) -> {});
+                () -> {}, (cid, e) -> {});
         Step root = new Step(Cid.ofRaw(new byte[0]), 0);
         assertThatThrownBy(() -> alone.fetch(root)).isInstanceOf(ClusterException.NotFound.class).hasMessageContaining("no network");
         alone.close();

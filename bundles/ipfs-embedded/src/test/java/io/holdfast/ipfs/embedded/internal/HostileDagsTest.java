@@ -3,6 +3,9 @@ package io.holdfast.ipfs.embedded.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.ipfs.embedded.internal.segment.BlockSegments;
+import io.holdfast.ipfs.embedded.internal.segment.Location;
+import io.holdfast.ipfs.embedded.internal.segment.RecordScanner;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.Multihash;
@@ -138,9 +141,9 @@ class HostileDagsTest {
         Multihash hash = Multihash.of("blake3", new byte[300]);
         assertThatThrownBy(() -> ipfs.putBlock(Cid.v1(Cid.RAW, hash), ByteBuffer.allocate(5)).join())
                 .hasMessageContaining("multihash of 303 bytes: expected at most 255");
-        try (Segments segments = new Segments(folder, 1 << 20)) {
+        try (BlockSegments segments = new BlockSegments(folder, 1 << 20)) {
             Location written = segments.append(hash, Location.UNKNOWN, ByteBuffer.allocate(5), 0);
-            assertThat(segments.get(written.segment()).scan(0, 0)).isEqualTo(new Segment.Found(hash, written, Segment.HEADER));
+            assertThat(new RecordScanner(segments.get(written.segment()), 0, 0).next()).isEqualTo(new RecordScanner.Found(hash, written));
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.model.Cid;
 import io.holdfast.testkit.state.TestPins;
+import io.holdfast.unixfs.DagWalker.Step;
 import io.holdfast.unixfs.WalkScale;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,8 +47,8 @@ class NoScratchSpaceTest {
     @Test
     void noNewBlockPassesForExpandedAndRepeatedWorkEnds() {
         try (ExpandedBlocks expanded = new ExpandedBlocks(WalkScale.DAG)) {
-            assertThat(LIVE).allMatch(expanded::add);
-            assertThatThrownBy(() -> IntStream.range(0, 100).forEach(round -> LIVE.forEach(expanded::add)))
+            assertThat(LIVE).allMatch(cid -> expanded.add(new Step(cid, 1)));
+            assertThatThrownBy(() -> IntStream.range(0, 100).forEach(round -> LIVE.forEach(cid -> expanded.add(new Step(cid, 1)))))
                     .isInstanceOf(UncheckedIOException.class);
         }
     }

@@ -14,6 +14,7 @@ final class UnsyncedWrites implements OrderedStores {
     private final OrderedStores stores;
     private volatile boolean any;
     private volatile Held held;
+    private volatile OrderedStore opened;
 
     /** A write that has come and waits until it is let go. */
     record Held(CountDownLatch came, CountDownLatch letGo) {
@@ -25,6 +26,11 @@ final class UnsyncedWrites implements OrderedStores {
 
     boolean any() {
         return any;
+    }
+
+    /** The store that was opened last. */
+    OrderedStore opened() {
+        return opened;
     }
 
     /** Holds the next synced write. */
@@ -54,6 +60,7 @@ final class UnsyncedWrites implements OrderedStores {
     @Override
     public OrderedStore open(String name) throws IOException {
         OrderedStore store = stores.open(name);
+        opened = store;
         InvocationHandler calls = (proxy, method, args) -> {
             boolean writes = method.getName().equals("write");
             if (writes) {
