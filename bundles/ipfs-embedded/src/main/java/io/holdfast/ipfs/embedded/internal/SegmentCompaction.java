@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /** Moves the live blocks of one file to the last file, and deletes the old one. Only blocks whose bytes are damaged go with it. */
 @NullMarked
 final class SegmentCompaction {
-    private static final Logger LOG = LoggerFactory.getLogger(Compaction.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SegmentCompaction.class);
 
     private final BlockStore blocks;
     private final BlockSegment file;
