@@ -90,6 +90,7 @@
       <dependency><groupId>io.holdfast</groupId><artifactId>state</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.holdfast</groupId><artifactId>consensus-local</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.holdfast</groupId><artifactId>consensus-raft</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.holdfast</groupId><artifactId>keeper</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.holdfast</groupId><artifactId>tracker-durable</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.holdfast</groupId><artifactId>tracker-map</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.holdfast</groupId><artifactId>tracker-stateless</artifactId><version>${project.version}</version></dependency>

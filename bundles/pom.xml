@@ -28,6 +28,7 @@
     <module>tracker-durable</module>
     <module>tracker-map</module>
     <module>tracker-stateless</module>
+    <module>keeper</module>
     <module>ipfs-http</module>
     <module>ipfs-embedded</module>
     <module>libp2p</module>

@@ -48,6 +48,7 @@
     <dependency><groupId>io.holdfast</groupId><artifactId>consensus-local</artifactId></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>consensus-raft</artifactId></dependency>
     <!-- tracker -->
+    <dependency><groupId>io.holdfast</groupId><artifactId>keeper</artifactId></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>tracker-durable</artifactId></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>tracker-map</artifactId></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>tracker-stateless</artifactId></dependency>

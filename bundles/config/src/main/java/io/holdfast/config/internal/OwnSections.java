@@ -11,7 +11,8 @@ final class OwnSections {
     }
 
     static List<Section> all() {
-        return List.of(use(), http(), tracker(), trackerDurable(), consensusLocal(), ipfsHttp(), ipfsEmbedded(), placement(), bitswap());
+        return List.of(use(), http(), tracker(), trackerDurable(), consensusLocal(), ipfsHttp(), ipfsEmbedded(), placement(), bitswap(),
+                keeper());
     }
 
     private static Section use() {
@@ -71,6 +72,13 @@ final class OwnSections {
                 Key.of("storage_max", Kind.TEXT, "10GB", Rule.BYTES),
                 Key.duration("gc_grace", "1h0m0s", Rule.DURATION),
                 Key.duration("pin_timeout", "2m0s", Rule.POSITIVE_DURATION));
+    }
+
+    private static Section keeper() {
+        return Section.of("holdfast.keeper", "HOLDFAST_KEEPER_",
+                Key.duration("scrub_interval", "720h0m0s", Rule.DURATION),
+                Key.of("scrub_rate", Kind.TEXT, "32MiB", Rule.RATE),
+                Key.duration("retention", "0s", Rule.DURATION));
     }
 
     private static Section bitswap() {

@@ -101,7 +101,7 @@ class SchemaTest {
         return switch (key.name()) {
             case "secret" -> "ab".repeat(32);
             case "id" -> PEER;
-            case "storage_max", "max_in_flight", "max_in_flight_per_peer", "max_rate", "max_rate_per_peer" -> "512MiB";
+            case "storage_max", "max_in_flight", "max_in_flight_per_peer", "max_rate", "max_rate_per_peer", "scrub_rate" -> "512MiB";
             case "authorization" -> "bearer:token";
             default -> key.rule() == Rule.ADDRESS || key.rule() == Rule.DAEMON ? "/ip4/10.0.0.1/tcp/1234" : known(key);
         };

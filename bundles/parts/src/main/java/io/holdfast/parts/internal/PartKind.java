@@ -2,6 +2,7 @@ package io.holdfast.parts.internal;
 
 import io.holdfast.spi.api.Api;
 import io.holdfast.spi.consensus.Consensus;
+import io.holdfast.spi.copy.CopyKeeper;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.monitor.Monitor;
 import io.holdfast.spi.placement.Allocator;
@@ -16,7 +17,8 @@ enum PartKind {
     TRACKER("tracker", PinTracker.class, true, false),
     IPFS("ipfs", IpfsConnector.class, false, false),
     MONITOR("monitor", Monitor.class, true, false),
-    ALLOCATOR("allocator", Allocator.class, true, false);
+    ALLOCATOR("allocator", Allocator.class, true, false),
+    KEEPER("keeper", CopyKeeper.class, true, true);
 
     private final String text;
     private final Class<?> type;

@@ -1,6 +1,7 @@
 package io.holdfast.parts.internal;
 
 import io.holdfast.model.ClusterException;
+import io.holdfast.spi.copy.CopyKeeper;
 import io.holdfast.spi.node.ConfigurationCheck;
 import io.holdfast.spi.node.Node;
 import io.holdfast.spi.part.Part;
@@ -61,6 +62,7 @@ public final class PartsService implements Parts, ConfigurationCheck {
         slots.put("state", new StateSlot(context, timing(), new StateAuthority(data.resolve("state").resolve("serving"))));
         slots.put("consensus", new ConsensusSlot(context, timing(), new RaftMembership(data)));
         slots.put("tracker", new TrackerSlot(context, timing(), part(State.class)));
+        slots.put("ipfs", new IpfsSlot(context, timing(), part(CopyKeeper.class)));
         configure();
         context.addFrameworkListener(levels);
         settle(null);

@@ -8,12 +8,12 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** Decides which pins and unpins reach the daemon. Cancelling a returned future aborts the call behind it. Thread-safe. */
+/** Decides which pins and unpins reach the daemon. Thread-safe. */
 @NullMarked
 @ProviderType
 public interface ConnectorGuard {
 
-    /** Pins on this daemon, or repairs the copy if it is damaged. */
+    /** Pins on this daemon, or repairs the copy if it is damaged. Cancelling the future aborts that. */
     CompletableFuture<Void> pin(IpfsConnector daemon, Pin pin, LongConsumer progress);
 
     /** Unpins on this daemon, or records durably that the copy is kept until it is safe to release. */

@@ -3,6 +3,7 @@ package io.holdfast.spi.copy;
 import io.holdfast.model.Cid;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.NullMarked;
@@ -13,13 +14,16 @@ import org.osgi.annotation.versioning.ProviderType;
  * Protects the copies on a peer's IPFS daemon: it gives one up only against proof of others, verifies them, and has damaged ones repaired.
  * Hold it through a {@link io.holdfast.spi.part.Part}. Thread-safe; never blocks.
  *
- * <p>Each call names the member to ask, which may be this peer. Failures are {@link io.holdfast.model.ClusterException}s:
+ * <p>Most calls name the member to ask, which may be this peer. Failures are {@link io.holdfast.model.ClusterException}s:
  * {@code NotReady} or {@code Indeterminate} if the member does not answer. A member of an older version has no keeper. It has no records
  * and keeps no copies, and it refuses {@link #verify} and {@link #startScrub}. Every call is safe to repeat.
  */
 @NullMarked
 @ProviderType
 public interface CopyKeeper {
+
+    /** How long {@link #protect} lasts without {@link #settle}. */
+    Duration PROTECTION = Duration.ofMinutes(10);
 
     /** The records of these CIDs, in their order. At most 1,000 CIDs. */
     CompletionStage<List<CopyState>> states(PeerId peer, List<Cid> cids);
@@ -39,7 +43,7 @@ public interface CopyKeeper {
      */
     CompletionStage<CopyState> verify(PeerId peer, Cid cid);
 
-    /** Begins to verify all copies of the peer now. Does nothing while such a pass runs. */
+    /** Begins to verify all copies of the peer now, at full speed. Does nothing while such a pass runs. */
     CompletionStage<Void> startScrub(PeerId peer);
 
     /**
@@ -55,12 +59,12 @@ public interface CopyKeeper {
 
     /**
      * Pins the blocks that an add has just stored on the peer, ahead of the tracker's queue. No unpin reaches them until {@link #settle},
-     * or until some minutes have passed.
+     * or until {@link #PROTECTION} has passed.
      *
      * @param add a random number that identifies the add
-     * @return completes when the daemon holds the whole DAG durably; fails if it lacks a block
+     * @return true when the daemon holds the whole DAG durably, or false if the member is too old for this; fails if it lacks a block
      */
-    CompletionStage<Void> protect(PeerId peer, Pin pin, long add);
+    CompletionStage<Boolean> protect(PeerId peer, Pin pin, long add);
 
     /**
      * Ends the protection of an add whose commit has a known outcome. From then on the pinset decides.
@@ -69,12 +73,15 @@ public interface CopyKeeper {
      */
     CompletionStage<Void> settle(PeerId peer, Cid cid, long add, long position);
 
+    /** Says whether this peer is leaving the cluster. A leaving peer protects no add, and its copies are no proof for others. */
+    void setLeaving(boolean isLeaving);
+
     /**
-     * Asks a peer that is leaving the cluster whether other members have confirmed all that it holds. The first call begins the check.
+     * Tells whether other members have confirmed all that this leaving peer holds. The first call begins the check.
      *
      * @return why it must stay for now; empty if it may leave
      */
-    CompletionStage<String> handOver(PeerId peer);
+    CompletionStage<String> handOver();
 
     /** The rules for this peer's own daemon. Only {@link GuardedConnector} calls them. */
     ConnectorGuard guard();

@@ -23,11 +23,13 @@ public interface Placement {
     CompletionStage<Void> drain(PeerId peer, boolean isDraining);
 
     /**
-     * Takes this peer out of the cluster, after it has handed its pins over if it is there. Completes when it is no member; who stops
-     * waiting changes nothing. A pin that only this peer holds keeps it until another one takes that; others may be short of copies
-     * afterwards.
+     * Takes this peer out of the cluster. A living peer first hands its pins over, and stays until other members have confirmed all that it
+     * holds. Completes when it is no member; a caller that stops waiting changes nothing. Pins may be short of copies afterwards.
      */
     CompletionStage<Void> leave(PeerId peer);
+
+    /** Takes this peer out of the cluster at once. Content that only this peer holds is lost to the cluster. */
+    CompletionStage<Void> remove(PeerId peer);
 
     /** All members, and who else pins are allocated to, in the order of their IDs. */
     CompletionStage<List<PeerStanding>> peers();

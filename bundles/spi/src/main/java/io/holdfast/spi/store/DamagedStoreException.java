@@ -1,6 +1,7 @@
 package io.holdfast.spi.store;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A store that has lost data, or may have. It was left as it was found. */
@@ -24,5 +25,12 @@ public final class DamagedStoreException extends IOException {
     /** The store's folder, which may be moved away to begin with an empty store. */
     public Path folder() {
         return folder;
+    }
+
+    /** Moves the folder to {@code <name>.damaged}, in place of an earlier one, and returns that path. The next opening begins empty. */
+    public Path setAside() throws IOException {
+        Path aside = folder.resolveSibling(folder.getFileName() + ".damaged");
+        Folders.delete(aside);
+        return Files.move(folder, aside);
     }
 }

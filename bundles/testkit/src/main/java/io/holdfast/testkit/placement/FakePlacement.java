@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.NullMarked;
 
 /** Two peers, {@code ams-1} and {@code ams-2}, which are drained as a test asks; the second one is emptier. */
@@ -31,6 +32,8 @@ public final class FakePlacement implements Placement {
     /** How often pins were to be moved until all peers are equally full. */
     public volatile int rebalanced;
 
+    private final List<PeerId> removed = new CopyOnWriteArrayList<>();
+
     @Override
     public CompletionStage<Void> drain(PeerId peer, boolean isDraining) {
         if (isDraining) {
@@ -44,6 +47,17 @@ public final class FakePlacement implements Placement {
     @Override
     public CompletionStage<Void> leave(PeerId peer) {
         return drain(peer, true);
+    }
+
+    @Override
+    public CompletionStage<Void> remove(PeerId peer) {
+        removed.add(peer);
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** The peers that were removed by force. */
+    public List<PeerId> removed() {
+        return List.copyOf(removed);
     }
 
     private PeerStanding standing(PeerId peer, String name) {

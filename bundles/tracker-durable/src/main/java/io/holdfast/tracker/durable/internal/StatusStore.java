@@ -2,7 +2,6 @@ package io.holdfast.tracker.durable.internal;
 
 import io.holdfast.model.Cid;
 import io.holdfast.spi.store.DamagedStoreException;
-import io.holdfast.spi.store.Folders;
 import io.holdfast.spi.store.OrderedStore;
 import io.holdfast.spi.store.OrderedStores;
 import io.holdfast.spi.store.WriteBatch;
@@ -11,8 +10,6 @@ import io.holdfast.tracker.durable.internal.StatusCache.Item;
 import io.holdfast.tracker.durable.internal.StatusCache.Plan;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -62,13 +59,9 @@ final class StatusStore {
         try {
             return stores.open(NAME);
         } catch (DamagedStoreException e) {
-            Path folder = e.folder();
-            Path aside = folder.resolveSibling(folder.getFileName() + ".damaged");
-            Folders.delete(aside);
-            Files.move(folder, aside);
             LOG.warn(
                     "{}. It was moved to {}, and the tracker begins with a new one. What waited to be unpinned may stay on the IPFS daemon",
-                    e.getMessage(), aside);
+                    e.getMessage(), e.setAside());
             return stores.open(NAME);
         }
     }
