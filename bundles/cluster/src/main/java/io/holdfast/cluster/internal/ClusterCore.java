@@ -1,6 +1,7 @@
 package io.holdfast.cluster.internal;
 
 import io.holdfast.cluster.internal.add.Additions;
+import io.holdfast.cluster.internal.add.FirstCopy;
 import io.holdfast.cluster.internal.listing.MemberListing;
 import io.holdfast.cluster.internal.listing.PinsetFeed;
 import io.holdfast.cluster.internal.listing.StatusListing;
@@ -16,6 +17,7 @@ import io.holdfast.cluster.internal.members.MemberStatus;
 import io.holdfast.cluster.internal.members.PeerChanges;
 import io.holdfast.cluster.internal.members.Peers;
 import io.holdfast.cluster.internal.members.Statuses;
+import io.holdfast.cluster.internal.members.VerifyingRecovery;
 import io.holdfast.cluster.internal.pinning.Bulk;
 import io.holdfast.cluster.internal.pinning.ClusterConfig;
 import io.holdfast.cluster.internal.pinning.Expiration;
@@ -109,6 +111,7 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
     private final Statuses statuses;
     private final Peers peers;
     private final Identities identities;
+    private final VerifyingRecovery recovery;
     private final MemberStatus members;
     private final MemberListing lists;
     private final MemberCounts counts;
@@ -148,13 +151,15 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
         this.statuses = new Statuses(node, daemon, clock);
         this.peers = new Peers(node.id(), consensus);
         this.identities = new Identities(node, daemon, peers);
-        this.members = new MemberStatus(node.id(), peers, state, tracker, statuses, clock);
+        this.recovery = new VerifyingRecovery(node.id(), parts);
+        this.members = new MemberStatus(node.id(), peers, state, tracker, statuses, recovery, clock);
         this.lists = new MemberListing(node.id(), peers, clock);
         this.counts = new MemberCounts(node.id(), peers, state, tracker);
         this.paths = new Paths(ipfs);
         Allocations allocations = new Allocations(node.id(), parts, new MemberCopies(node.id(), peers, tracker),
                 () -> this.config.trust(), () -> this.config.repinDelay());
-        this.pinning = new Pinning(node.id(), consensus, state, allocations, new Additions(node.id(), peers, ipfs, allocations), () -> this.config, clock);
+        this.pinning = new Pinning(node.id(), consensus, state, allocations,
+                new Additions(node.id(), peers, ipfs, allocations, new FirstCopy(parts, peers, clock)), () -> this.config, clock);
         this.bulk = new Bulk(pinning, consensus, state);
         this.requests = new Requests(state, pinning, this);
         this.graph = new MemberGraph(node.id(), peers, consensus, ipfs, identities::all);
@@ -385,7 +390,7 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
         if (!local) {
             return members.recover(cid, config.followerMode());
         }
-        return pinning.get(cid).thenCompose(there -> tracker.call(t -> t.recover(cid))).thenApply(i -> statuses.single(cid, i, true));
+        return pinning.get(cid).thenCompose(there -> tracker.call(t -> recovery.recover(t, cid))).thenApply(i -> statuses.single(cid, i, true));
     }
 
     @Override

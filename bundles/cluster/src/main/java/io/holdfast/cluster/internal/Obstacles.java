@@ -2,6 +2,7 @@ package io.holdfast.cluster.internal;
 
 import io.holdfast.cluster.internal.members.Bootstrap;
 import io.holdfast.spi.consensus.Consensus;
+import io.holdfast.spi.copy.CopyKeeper;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.part.Lease;
 import io.holdfast.spi.part.Part;
@@ -51,6 +52,7 @@ final class Obstacles {
         missing(state, "state", "state", found);
         missing(tracker, "pin tracker", "tracker", found);
         missing(ipfs, "IPFS connector", "ipfs", found);
+        missing(parts.part(CopyKeeper.class), "keeper", "keeper", found);
         try (Lease<PinTracker> held = held(tracker)) {
             if (held != null && !held.service().heldUnpins().isEmpty()) {
                 found.add(held.service().heldUnpins().toString());

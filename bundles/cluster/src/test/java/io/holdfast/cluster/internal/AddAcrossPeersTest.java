@@ -19,6 +19,7 @@ import io.holdfast.model.PinOptions;
 import io.holdfast.spi.cluster.AddParams;
 import io.holdfast.spi.cluster.Adder;
 import io.holdfast.spi.consensus.Consensus;
+import io.holdfast.spi.copy.CopyKeeper;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.ipfs.ReferenceUpload;
 import io.holdfast.spi.monitor.Monitor;
@@ -30,6 +31,7 @@ import io.holdfast.spi.rpc.RpcException.Reason;
 import io.holdfast.spi.rpc.RpcMethods;
 import io.holdfast.spi.stream.Feeds;
 import io.holdfast.spi.tracker.PinTracker;
+import io.holdfast.testkit.copy.FakeCopyKeeper;
 import io.holdfast.testkit.ipfs.FakeIpfsConnector;
 import io.holdfast.testkit.node.TestNode;
 import io.holdfast.testkit.parts.TestParts;
@@ -65,7 +67,8 @@ class AddAcrossPeersTest {
         new Random(1).nextBytes(CONTENT);
     }
 
-    private final TestParts parts = new TestParts();
+    private final FakeCopyKeeper keeper = new FakeCopyKeeper();
+    private final TestParts parts = new TestParts().with(CopyKeeper.class, keeper);
     private final MapState state = new MapState();
     private final FakeIpfsConnector ipfs = new FakeIpfsConnector();
     private final BlockPeers rpc = new BlockPeers();

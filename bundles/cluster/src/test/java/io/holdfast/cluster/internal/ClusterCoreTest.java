@@ -22,6 +22,7 @@ import io.holdfast.spi.cluster.AddParams;
 import io.holdfast.spi.cluster.Adder;
 import io.holdfast.spi.cluster.DagOptions;
 import io.holdfast.spi.consensus.Consensus;
+import io.holdfast.spi.copy.CopyKeeper;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.state.State;
 import io.holdfast.spi.stream.Feed;
@@ -29,6 +30,7 @@ import io.holdfast.spi.stream.Feeds;
 import io.holdfast.spi.tracker.HeldUnpins;
 import io.holdfast.spi.tracker.PinTracker;
 import io.holdfast.testkit.consensus.FakeConsensus;
+import io.holdfast.testkit.copy.FakeCopyKeeper;
 import io.holdfast.testkit.ipfs.FakeIpfsConnector;
 import io.holdfast.testkit.node.TestNode;
 import io.holdfast.testkit.parts.TestParts;
@@ -66,7 +68,8 @@ class ClusterCoreTest {
     /** Before the others in the order of the pinset. */
     private static final Cid FIRST = Cid.ofRaw(new byte[] {3});
 
-    private final TestParts parts = new TestParts();
+    private final FakeCopyKeeper keeper = new FakeCopyKeeper();
+    private final TestParts parts = new TestParts().with(CopyKeeper.class, keeper);
     private final MapState state = new MapState();
     private final ListTracker tracker = new ListTracker();
     private final FakeIpfsConnector ipfs = new FakeIpfsConnector();

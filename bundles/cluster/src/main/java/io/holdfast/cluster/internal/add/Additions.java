@@ -34,9 +34,11 @@ public final class Additions {
     private final Peers peers;
     private final Part<IpfsConnector> ipfs;
     private final Allocations allocations;
+    private final FirstCopy firstCopy;
     private final AddBudget budget = new AddBudget();
 
-    public Additions(PeerId self, Peers peers, Part<IpfsConnector> ipfs, Allocations allocations) {
+    public Additions(PeerId self, Peers peers, Part<IpfsConnector> ipfs, Allocations allocations, FirstCopy firstCopy) {
+        this.firstCopy = firstCopy;
         this.self = self;
         this.peers = peers;
         this.ipfs = ipfs;
@@ -59,7 +61,7 @@ public final class Additions {
 
     /** As {@link #begin}, of content that is split into shards. */
     public Adder beginShards(AddParams params, PinOptions options, ShardPins pins, Consumer<AddedOutput> output) {
-        ShardedBlocks blocks = new ShardedBlocks(options, pins,
+        ShardedBlocks blocks = new ShardedBlocks(options, pins, firstCopy,
                 pin -> allocations.holders(pin).thenCompose(to -> stream(to, to, !AddOptions.isCar(params))), output);
         return adder(params, blocks::open, (root, without) -> blocks.complete(root), output);
     }
@@ -83,7 +85,7 @@ public final class Additions {
         int chunk = isCar ? CarImporter.MAX_BLOCK : options.chunkSize();
         budget.began();
         ContentAdder.ImporterFactory importers = isCar ? CarImporter::new : (sink, listener) -> new Importer(options, sink, listener);
-        return new ContentAdder(importers, chunk, blocks.get(), new RootPins(params, pin), output, budget);
+        return new ContentAdder(importers, chunk, blocks.get(), new RootPins(params, firstCopy, pin), output, budget);
     }
 
     private CompletionStage<BlockStreamer> stream(List<PeerId> allocations, List<PeerId> to, boolean areOwn) {

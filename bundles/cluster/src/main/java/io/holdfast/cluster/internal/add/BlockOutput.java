@@ -50,6 +50,9 @@ public interface BlockOutput extends AutoCloseable {
     /** The peers that should have got blocks and have not got all of them. */
     List<PeerId> without();
 
+    /** The peers whose daemons have all blocks, once {@link #finish} has completed. Empty if the output pins them itself. */
+    List<PeerId> holders();
+
     /** Gives up what is not stored. Idempotent. */
     @Override
     void close();

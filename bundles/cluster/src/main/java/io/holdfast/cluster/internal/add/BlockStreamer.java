@@ -163,6 +163,11 @@ public final class BlockStreamer implements BlockOutput {
         return List.copyOf(failures.keySet());
     }
 
+    @Override
+    public synchronized List<PeerId> holders() {
+        return List.copyOf(live.keySet());
+    }
+
     /** Throws the failure of this peer's daemon, if it has failed. */
     synchronized void require(PeerId peer) {
         Throwable failure = failures.get(peer);

@@ -186,7 +186,7 @@ public final class ContentAdder implements Adder {
                 .thenCompose(v -> step(() -> root[0] = importer.finish()))
                 .thenCompose(v -> blocks.finish())
                 .thenRun(this::requireOpen)
-                .thenCompose(v -> pin.pin(root[0], blocks.without()))
+                .thenCompose(v -> pin.pin(root[0], blocks, this::requireOpen))
                 .thenAccept(lines::tell)
                 .handle((v, e) -> {
                     close();

@@ -62,6 +62,11 @@ final class ReferencedBlocks implements BlockOutput {
     }
 
     @Override
+    public List<PeerId> holders() {
+        return blocks.holders();
+    }
+
+    @Override
     public void close() {
         blocks.close();
     }

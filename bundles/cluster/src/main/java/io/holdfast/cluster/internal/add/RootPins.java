@@ -2,6 +2,7 @@ package io.holdfast.cluster.internal.add;
 
 import io.holdfast.model.Cid;
 import io.holdfast.model.PeerId;
+import io.holdfast.model.PinType;
 import io.holdfast.spi.cluster.AddParams;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,10 +19,12 @@ public final class RootPins {
     private static final int BATCH = 32;
 
     private final AddParams params;
+    private final FirstCopy firstCopy;
     private final PinAtEnd pin;
     private final Set<Cid> roots = new LinkedHashSet<>();
 
-    RootPins(AddParams params, PinAtEnd pin) {
+    RootPins(AddParams params, FirstCopy firstCopy, PinAtEnd pin) {
+        this.firstCopy = firstCopy;
         this.params = params;
         this.pin = pin;
     }
@@ -42,15 +45,29 @@ public final class RootPins {
         }
     }
 
-    /** Pins the noted roots, then the last one, as {@link PinAtEnd#pin} does. If a pin fails, the earlier ones stay. */
-    CompletionStage<List<PeerId>> pin(Cid last, List<PeerId> without) {
+    /**
+     * Pins the noted roots, then the last one, as {@link PinAtEnd#pin} does. If a pin fails, the earlier ones stay.
+     *
+     * @param requireOpen throws if the add was given up
+     */
+    CompletionStage<List<PeerId>> pin(Cid last, BlockOutput blocks, Runnable requireOpen) {
         List<Cid> others = roots.stream().filter(root -> !root.equals(last)).toList();
         CompletionStage<Void> done = CompletableFuture.completedFuture(null);
         for (int i = 0; i < others.size(); i += BATCH) {
             List<Cid> batch = others.subList(i, Math.min(others.size(), i + BATCH));
             done = done.thenCompose(v -> CompletableFuture.allOf(
-                    batch.stream().map(root -> pin.pin(root, without).toCompletableFuture()).toArray(CompletableFuture[]::new)));
+                    batch.stream().map(root -> pinOne(root, blocks, requireOpen).toCompletableFuture()).toArray(CompletableFuture[]::new)));
         }
-        return done.thenCompose(v -> pin.pin(last, without));
+        return done.thenCompose(v -> pinOne(last, blocks, requireOpen));
+    }
+
+    private CompletionStage<List<PeerId>> pinOne(Cid root, BlockOutput blocks, Runnable requireOpen) {
+        if (params.noPin() || params.onlyHash() || params.shard()) {
+            return pin.pin(root, blocks.without());
+        }
+        return firstCopy.commit(FirstCopy.pin(root, PinType.DATA, -1), blocks.holders(), () -> {
+            requireOpen.run();
+            return pin.pin(root, blocks.without());
+        });
     }
 }

@@ -8,6 +8,7 @@ import io.holdfast.model.NodeWithMeta;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinOptions;
+import io.holdfast.model.PinType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,6 +39,7 @@ final class ShardedBlocks implements BlockOutput {
     private final String name;
     private final long shardSize;
     private final ShardPins pins;
+    private final FirstCopy firstCopy;
     private final Function<Pin, CompletionStage<? extends BlockOutput>> outputs;
     private final Consumer<AddedOutput> lines;
     private final Queue<NodeWithMeta> waiting = new ArrayDeque<>();
@@ -61,12 +63,13 @@ final class ShardedBlocks implements BlockOutput {
      * @param outputs opens what stores blocks on the peers of a pin
      * @param lines   is told of each shard
      */
-    ShardedBlocks(PinOptions options, ShardPins pins, Function<Pin, CompletionStage<? extends BlockOutput>> outputs,
-            Consumer<AddedOutput> lines) {
+    ShardedBlocks(PinOptions options, ShardPins pins, FirstCopy firstCopy,
+            Function<Pin, CompletionStage<? extends BlockOutput>> outputs, Consumer<AddedOutput> lines) {
         this.name = options.name();
         // a size beyond the signed numbers is beyond all content
         this.shardSize = options.shardSize() < 0 ? Long.MAX_VALUE : options.shardSize();
         this.pins = pins;
+        this.firstCopy = firstCopy;
         this.outputs = outputs;
         this.lines = lines;
     }
@@ -114,6 +117,11 @@ final class ShardedBlocks implements BlockOutput {
     @Override
     public List<PeerId> without() {
         return List.copyOf(without);
+    }
+
+    @Override
+    public List<PeerId> holders() {
+        return List.of();
     }
 
     /** Whoever closes this must not remove pins while others are being made. */
@@ -185,10 +193,11 @@ final class ShardedBlocks implements BlockOutput {
             return CompletableFuture.completedFuture(null);
         }
         return ending.finish().thenCompose(stored -> {
-            ending.output().close();
             shards.add(stored.cid());
             total += stored.size();
-            return pins.pin(ending.placed(), stored).thenAccept(pending -> {
+            Pin pin = FirstCopy.pin(stored.cid(), PinType.SHARD, stored.depth());
+            return firstCopy.commit(pin, ending.output().holders(), () -> pins.pin(ending.placed(), stored)).thenAccept(pending -> {
+                ending.output().close();
                 without.addAll(pending);
                 lines.accept(new AddedOutput("shard-" + number++, stored.cid(), 0, stored.size(), ending.output().allocations(), pending));
                 shard = null;
@@ -208,13 +217,20 @@ final class ShardedBlocks implements BlockOutput {
             opened(output);
             // the array of a block that is stored is used again, and the index is read again
             index.forEach(node -> output.put(node.cid(), node.data().clone()));
-            return output.finish().thenRun(output::close);
-        }).thenCompose(v -> pins.complete(root, index)).thenAccept(v -> {
+            return output.finish().thenCompose(v -> pinIndex(0, output.holders(), root)).thenRun(output::close);
+        }).thenAccept(v -> {
             synchronized (this) {
                 isComplete = true;
             }
             lines.accept(new AddedOutput(name + "-clusterDAG", top, 0, total, null));
         })).thenApply(v -> without());
+    }
+
+    /** Protects the nodes of the index from this one on, and then pins the content. */
+    private CompletionStage<Void> pinIndex(int from, List<PeerId> holders, Cid root) {
+        return from == index.size() ? pins.complete(root, index)
+                : firstCopy.commit(FirstCopy.pin(index.get(from).cid(), PinType.CLUSTER_DAG, 0), holders,
+                        () -> pinIndex(from + 1, holders, root));
     }
 
     @Override

@@ -37,9 +37,12 @@ public final class MemberStatus {
     private final Part<State> state;
     private final Part<PinTracker> tracker;
     private final Statuses statuses;
+    private final VerifyingRecovery recovery;
     private final Clock clock;
 
-    public MemberStatus(PeerId self, Peers peers, Part<State> state, Part<PinTracker> tracker, Statuses statuses, Clock clock) {
+    public MemberStatus(PeerId self, Peers peers, Part<State> state, Part<PinTracker> tracker, Statuses statuses,
+            VerifyingRecovery recovery, Clock clock) {
+        this.recovery = recovery;
         this.self = self;
         this.peers = peers;
         this.state = state;
@@ -56,9 +59,9 @@ public final class MemberStatus {
         return ask(cid, alone, new Question(t -> t.status(cid), RpcMethods.TRACKER_STATUS, null));
     }
 
-    /** Queues it again where it is in an error. */
+    /** Verifies each copy, and queues it again where it is in an error. */
     public CompletionStage<GlobalPinInfo> recover(Cid cid, boolean alone) {
-        return ask(cid, alone, new Question(t -> t.recover(cid), RpcMethods.TRACKER_RECOVER, null));
+        return ask(cid, alone, new Question(t -> recovery.recover(t, cid), RpcMethods.TRACKER_RECOVER, null));
     }
 
     /** Compares it with the daemons; a peer that knows no such method asks its daemon for each status anyway. */

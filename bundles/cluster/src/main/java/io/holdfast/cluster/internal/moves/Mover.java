@@ -80,7 +80,8 @@ final class Mover {
                     LOG.warn("no other peer can take the pins of {} now, of which there are {}: holdfast:explain <cid> says why",
                             from, course.waiting());
                 }
-                if (condition == Condition.LEAVING && !left.contains(from) && course.isOver()) {
+                PeerView view = members.get(from);
+                if (condition == Condition.LEAVING && view != null && view.mayLeave() && !left.contains(from) && course.isOver()) {
                     steps.add(remove(from));
                 }
             }

@@ -18,7 +18,6 @@ import io.holdfast.spi.consensus.PinsetListener;
 import io.holdfast.spi.metric.MetricSink;
 import io.holdfast.spi.metric.MetricSource;
 import io.holdfast.spi.monitor.Informer;
-import io.holdfast.spi.monitor.Monitor;
 import io.holdfast.spi.monitor.Reading;
 import io.holdfast.spi.node.Node;
 import io.holdfast.spi.part.Part;
@@ -30,6 +29,7 @@ import io.holdfast.spi.placement.PeerStanding.Condition;
 import io.holdfast.spi.placement.Placement;
 import io.holdfast.spi.rpc.Rpc;
 import io.holdfast.spi.rpc.RpcEndpoint;
+import io.holdfast.spi.rpc.RpcException;
 import io.holdfast.spi.rpc.RpcMethods;
 import io.holdfast.spi.state.PinChange;
 import io.holdfast.spi.state.State;
@@ -48,6 +48,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -74,12 +75,11 @@ public final class PlacementService implements Placement, Informer, PinsetListen
     private final Node node;
     private final Part<Consensus> consensus;
     private final Part<State> state;
-    private final Part<Monitor> monitor;
     private final Peers peers;
     private final Allocations allocations;
     private final PinPages pins;
     private final Upkeep upkeep;
-    private final DrainFlag drain;
+    private final Departure departure;
     /** For those who wait until a peer has left. */
     private final Set<CompletableFuture<Void>> leaving = ConcurrentHashMap.newKeySet();
     private volatile MoveConfig config;
@@ -95,13 +95,12 @@ public final class PlacementService implements Placement, Informer, PinsetListen
         this.config = MoveConfig.of(keys);
         consensus = parts.part(Consensus.class);
         state = parts.part(State.class);
-        monitor = parts.part(Monitor.class);
         peers = new Peers(node.id(), consensus);
         Copies copies = new MemberCopies(node.id(), peers, parts.part(PinTracker.class));
         allocations = new Allocations(node.id(), parts, copies, () -> config.trust(), () -> config.repinDelay());
         pins = new PinPages(state);
         upkeep = new Upkeep(node.id(), parts, peers, allocations, copies, pins, () -> config);
-        drain = new DrainFlag(node.data());
+        departure = new Departure(node.id(), new DrainFlag(node.data()), parts, allocations, pins);
     }
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
@@ -135,6 +134,7 @@ public final class PlacementService implements Placement, Informer, PinsetListen
         long begun = System.nanoTime();
         boolean goesOn = false;
         try {
+            departure.step();
             goesOn = upkeep.step();
         } catch (RuntimeException e) {
             LOG.debug("pins are looked after later: {}", ClusterException.of(e).getMessage());
@@ -162,19 +162,14 @@ public final class PlacementService implements Placement, Informer, PinsetListen
 
     @Override
     public CompletionStage<List<Reading>> read() {
-        String value = drain.value();
+        String value = departure.metric();
         return CompletableFuture.completedFuture(value.isEmpty() ? List.of() : List.of(new Reading(PeerView.DRAINING, value, 0, false)));
     }
 
     @Override
     public List<Handler<?, ?>> handlers() {
-        return List.of(new UnaryHandler<>(RpcMethods.CLUSTER_DRAIN, (caller, how) -> drainSelf(how)),
+        return List.of(new UnaryHandler<>(RpcMethods.CLUSTER_DRAIN, (caller, how) -> departure.set(how)),
                 new UnaryHandler<>(RpcMethods.CLUSTER_REBALANCE, (caller, none) -> rebalanceHere()));
-    }
-
-    private CompletionStage<Void> drainSelf(String how) {
-        drain.set(how);
-        return monitor.call(Monitor::publish);
     }
 
     private CompletionStage<Void> rebalanceHere() {
@@ -195,7 +190,7 @@ public final class PlacementService implements Placement, Informer, PinsetListen
             if (!members.contains(peer)) {
                 throw new ClusterException.NotFound(peer + " is no member, expected one of " + members);
             }
-            return peer.equals(node.id()) ? drainSelf(how) : peers.call(peer, RpcMethods.CLUSTER_DRAIN, how).exceptionally(e -> {
+            return peer.equals(node.id()) ? departure.set(how) : peers.call(peer, RpcMethods.CLUSTER_DRAIN, how).exceptionally(e -> {
                 throw Peers.failure(e).toClusterException();
             });
         });
@@ -203,21 +198,26 @@ public final class PlacementService implements Placement, Informer, PinsetListen
 
     @Override
     public CompletionStage<Void> leave(PeerId peer) {
-        return !isToBeEmptied(peer) ? consensus.call(c -> c.rmPeer(peer))
-                : tell(peer, DrainFlag.LEAVING).handle((v, e) -> e == null ? null : ClusterException.of(e)).thenCompose(e -> {
-                    if (e == null) {
-                        return gone(peer);
-                    }
-                    // it has died, which the others have not noticed yet
-                    return e instanceof ClusterException.NotReady ? consensus.call(c -> c.rmPeer(peer)) : CompletableFuture.failedFuture(e);
-                });
-    }
-
-    /** Who is away cannot hand anything over, and who holds nothing by name needs not. */
-    private boolean isToBeEmptied(PeerId peer) {
         Members members = allocations.members();
         PeerView view = members.get(peer);
-        return members.all().size() > 1 && view != null && !view.isAway() && !pins.read(PinPages.on(peer), null, 1).pins().isEmpty();
+        if (members.all().size() == 1 || view == null || view.isAway()) {
+            return remove(peer);
+        }
+        CompletionStage<Void> told = peer.equals(node.id()) ? departure.set(DrainFlag.LEAVING)
+                : peers.call(peer, RpcMethods.CLUSTER_DRAIN, DrainFlag.LEAVING);
+        return told.handle((v, e) -> e == null ? gone(peer) : afterRefusal(peer, Peers.failure(e))).thenCompose(Function.identity());
+    }
+
+    /** A peer that has just died cannot hand anything over. Nor can one of a version without placement. */
+    private CompletionStage<Void> afterRefusal(PeerId peer, RpcException failure) {
+        boolean isTooOld = failure.reason() == RpcException.Reason.NOT_SUPPORTED && pins.read(PinPages.on(peer), null, 1).pins().isEmpty();
+        return isTooOld || failure.reason() == RpcException.Reason.UNREACHABLE ? remove(peer)
+                : CompletableFuture.failedFuture(failure.toClusterException());
+    }
+
+    @Override
+    public CompletionStage<Void> remove(PeerId peer) {
+        return consensus.call(c -> c.rmPeer(peer));
     }
 
     /** Completes when it is no member any more; fails when this part stops before. */

@@ -21,6 +21,8 @@ public record PeerView(PeerId peer, String name, Map<String, Metric> metrics, @N
     public static final String DRAINING = "draining";
     /** What it says then if it is to be no member after that. */
     public static final String LEAVING = "leaving";
+    /** What a leaving peer says until other members have confirmed its copies. Older leaders take it for a plain drain. */
+    public static final String HANDING_OVER = "handing-over";
 
     public boolean isAway() {
         return silence != null;
@@ -31,8 +33,17 @@ public record PeerView(PeerId peer, String name, Map<String, Metric> metrics, @N
     }
 
     public boolean isLeaving() {
+        return mayLeave() || says(HANDING_OVER);
+    }
+
+    /** Whether it is leaving, and waits for no more proofs. */
+    public boolean mayLeave() {
+        return says(LEAVING);
+    }
+
+    private boolean says(String value) {
         Metric draining = metrics.get(DRAINING);
-        return draining != null && draining.value().equals(LEAVING);
+        return draining != null && draining.value().equals(value);
     }
 
     /** Whether its daemon reports its size, but no room for more pins. */

@@ -5,6 +5,7 @@ import io.holdfast.cluster.internal.members.Daemon;
 import io.holdfast.cluster.internal.members.MemberCounts;
 import io.holdfast.cluster.internal.members.MemberGc;
 import io.holdfast.cluster.internal.members.Statuses;
+import io.holdfast.cluster.internal.members.VerifyingRecovery;
 import io.holdfast.cluster.internal.pinning.Pinning;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
@@ -48,6 +49,7 @@ public final class CoreHandlers {
     private final Part<IpfsConnector> ipfs;
     private final Statuses statuses;
     private final Daemon daemon;
+    private final VerifyingRecovery recovery;
 
     public CoreHandlers(Cluster cluster, Pinning pinning, MemberGc gc, Node node, Parts parts, Statuses statuses, Daemon daemon) {
         this.cluster = cluster;
@@ -59,6 +61,7 @@ public final class CoreHandlers {
         this.ipfs = parts.part(IpfsConnector.class);
         this.statuses = statuses;
         this.daemon = daemon;
+        this.recovery = new VerifyingRecovery(node.id(), parts);
     }
 
     public List<Handler<?, ?>> all() {
@@ -149,7 +152,7 @@ public final class CoreHandlers {
     }
 
     private CompletionStage<PinInfo> recover(Cid cid) {
-        return tracker.call(t -> t.recover(present(cid))).thenApply(statuses::named);
+        return tracker.call(t -> recovery.recover(t, present(cid))).thenApply(statuses::named);
     }
 
     private Feed<PinInfo> statusAll(StatusQuery query) {

@@ -8,7 +8,11 @@ import io.holdfast.model.NodeWithMeta;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinOptions;
+import io.holdfast.spi.copy.CopyKeeper;
+import io.holdfast.testkit.copy.FakeCopyKeeper;
+import io.holdfast.testkit.parts.TestParts;
 import java.nio.ByteBuffer;
+import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -16,6 +20,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ShardedBlocksTest {
+
+    private static final PeerId SELF = PeerId.parse("12D3KooWGQmdpzHXCqLno4mMxWXKNFQHASBeF99gTm2JR8Vu5Bdc");
     /** Accepts all blocks and pins, and keeps none. */
     private static final class Sink implements BlockOutput, ShardPins {
         @Override
@@ -26,6 +32,11 @@ class ShardedBlocksTest {
         @Override
         public List<PeerId> without() {
             return List.of();
+        }
+
+        @Override
+        public List<PeerId> holders() {
+            return List.of(SELF);
         }
 
         @Override
@@ -69,7 +80,13 @@ class ShardedBlocksTest {
         PinOptions tiny = new PinOptions(1, 1, "", usual.mode(), 5, usual.userAllocations(), usual.expireAt(), usual.metadata(),
                 usual.pinUpdate(), usual.origins());
         Sink sink = new Sink();
-        ShardedBlocks blocks = new ShardedBlocks(tiny, sink, pin -> CompletableFuture.completedFuture(sink), line -> {});
+        FirstCopy firstCopy = new FirstCopy(new TestParts().with(CopyKeeper.class, new FakeCopyKeeper() {
+            @Override
+            public CompletionStage<Boolean> protect(PeerId peer, Pin pin, long add) {
+                return CompletableFuture.completedFuture(true);
+            }
+        }), null, Clock.systemUTC());
+        ShardedBlocks blocks = new ShardedBlocks(tiny, sink, firstCopy, pin -> CompletableFuture.completedFuture(sink), line -> {});
         IntStream.range(0, 100_000).forEach(i -> put(blocks, i));
         assertThatThrownBy(() -> put(blocks, -1)).hasCauseInstanceOf(ClusterException.Invalid.class)
                 .hasMessageContaining("found 5").hasMessageContaining("at most 100000 shards");
