@@ -61,10 +61,12 @@ final class ConsensusCommands {
     }
 
     void rm(String... words) {
-        String text = new Args("rm", words, Set.of(), Set.of()).one("a peer ID or a peer's name");
+        Args args = new Args("rm", words, Set.of("--force"), Set.of());
+        String text = args.one("a peer ID or a peer's name");
         List<PeerId> members = ask(Consensus::peers);
         PeerId peer = members.stream().filter(p -> p.toString().equals(text)).findFirst().orElseGet(() -> named(text, members));
-        waiting.of(cluster.peerRemove(peer));
+        waiting.of(cluster.placement().filter(any -> args.flag("--force")).map(placement -> placement.remove(peer))
+                .orElseGet(() -> cluster.peerRemove(peer)));
         members();
     }
 

@@ -37,7 +37,7 @@ public final class MemberCommands {
         commands(session).join(words);
     }
 
-    @Descriptor("takes a peer, this one or another, out of the cluster, when others have its pins: rm <peer ID or name>")
+    @Descriptor("takes a peer out of the cluster once others hold its content, or at once: rm [--force] <peer ID or name>")
     public void rm(CommandSession session, String[] words) {
         commands(session).rm(words);
     }

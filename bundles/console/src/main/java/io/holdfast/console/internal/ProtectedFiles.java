@@ -27,7 +27,7 @@ import org.osgi.service.cm.ConfigurationAdmin;
 @NullMarked
 final class ProtectedFiles {
     /** Entries of the data folder that may be links to another disk. */
-    private static final List<String> LINKABLE = List.of("service.json", "state", "raft", "tracker", "blocks");
+    private static final List<String> LINKABLE = List.of("service.json", "state", "raft", "tracker", "blocks", "copies");
     private static final String TLS_KEY = "ssl_key_file";
     private static final Pattern SECRETS = Pattern.compile("secret|private_key|basic_auth_credentials");
 

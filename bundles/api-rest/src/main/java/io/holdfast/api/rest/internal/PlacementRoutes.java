@@ -4,8 +4,10 @@ import static io.holdfast.api.engine.Query.cid;
 
 import io.holdfast.api.engine.Exchange;
 import io.holdfast.api.engine.JsonLine;
+import io.holdfast.api.engine.Query;
 import io.holdfast.api.engine.Router;
 import io.holdfast.model.ClusterException;
+import io.holdfast.model.PeerId;
 import io.holdfast.spi.cluster.Cluster;
 import io.holdfast.spi.monitor.Monitor;
 import io.holdfast.spi.part.Part;
@@ -36,6 +38,11 @@ final class PlacementRoutes {
                 .add("POST", "/balance", (x, v) -> x.object(placement().rebalance(), PlacementJson::balance))
                 .add("POST", "/peers/{peer}/drain", (x, v) -> x.empty(placement().drain(PeerQuery.peer(v.get(0)), true)))
                 .add("DELETE", "/peers/{peer}/drain", (x, v) -> x.empty(placement().drain(PeerQuery.peer(v.get(0)), false)));
+    }
+
+    /** With {@code force=true} the peer hands nothing over. */
+    void remove(Exchange x, PeerId peer) {
+        x.empty(Query.parse(x.request.getQueryString()).bool("force", false) ? placement().remove(peer) : cluster.peerRemove(peer));
     }
 
     Router.Handler metricNames() {

@@ -50,7 +50,7 @@ public final class RestApi implements Api {
     RestApi(ApiSettings settings, Cluster cluster, Node node, Clock clock, Parts parts, Access access) throws IOException {
         engine = new ApiEngine(parts.part(Api.class, SLOT), this, Failure::json, node.data(), clock, settings);
         routes = new Routes(cluster, clock, access, engine.timer(), events, new PlacementRoutes(cluster, parts.part(Monitor.class)));
-        router = routes.router();
+        router = routes.router(new CopyRoutes(cluster, parts).own(new Router()));
     }
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)

@@ -62,14 +62,14 @@ final class Routes {
     }
 
     /** The table. Routes whose component this node does not have are absent, so they are 404. */
-    Router router() {
+    Router router(Router own) {
         // ours first: which wrong method is 405 and which is 404 depends on what stands behind a route
-        return placement.own(new Router())
+        return placement.own(own)
                 .add("GET", "/id", (x, v) -> x.object(cluster.id(), Wire::id))
                 .add("GET", "/version", (x, v) -> x.json(200, "{\"version\":\"" + Node.COMPATIBLE_VERSION + "\"}\n"))
                 .add("GET", "/peers", (x, v) -> x.lines(cluster.peers(), JsonLine.ID))
                 .add("POST", "/peers", (x, v) -> SmallBody.read(x, timer, body -> x.object(cluster.peerAdd(PeerQuery.parse(body)), Wire::id)))
-                .add("DELETE", "/peers/{peer}", (x, v) -> x.empty(cluster.peerRemove(PeerQuery.peer(v.get(0)))))
+                .add("DELETE", "/peers/{peer}", (x, v) -> placement.remove(x, PeerQuery.peer(v.get(0))))
                 .add("POST", "/add", (x, v) -> add(x))
                 .add("GET", "/allocations", (x, v) -> allocations(x))
                 .add("GET", "/allocations/{hash}", (x, v) -> allocation(x, cid(v.get(0))))

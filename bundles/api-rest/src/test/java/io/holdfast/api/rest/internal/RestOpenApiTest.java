@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.model.Cid;
 import io.holdfast.model.PinType;
 import io.holdfast.model.TrackerStatus;
+import io.holdfast.spi.consensus.Consensus;
+import io.holdfast.spi.copy.CopyKeeper;
+import io.holdfast.spi.copy.CopyState;
 import io.holdfast.spi.event.Event;
 import io.holdfast.spi.event.EventFilter;
 import io.holdfast.spi.event.EventKind;
@@ -16,6 +19,8 @@ import io.holdfast.spi.stream.Feed;
 import io.holdfast.spi.stream.Feeds;
 import io.holdfast.testkit.api.FakeCluster;
 import io.holdfast.testkit.api.OpenApiContract;
+import io.holdfast.testkit.consensus.FakeConsensus;
+import io.holdfast.testkit.copy.FakeCopyKeeper;
 import io.holdfast.testkit.placement.FakeMonitor;
 import io.holdfast.testkit.placement.FakePlacement;
 import java.io.IOException;
@@ -42,6 +47,8 @@ class RestOpenApiTest extends OpenApiContract {
         rest.cluster.bandwidth = Map.of("/ipfs/bitswap/1.2.0", new Bandwidth(1, 2, 0, 0.5));
         rest.parts.with(Monitor.class, new FakeMonitor().free(FakePlacement.FIRST, 5));
         rest.events(new OneEvent());
+        rest.parts.with(Consensus.class, new FakeConsensus(FakePlacement.FIRST)).with(CopyKeeper.class, new FakeCopyKeeper()
+                .with(FakePlacement.FIRST, new CopyState(Cid.parse(CID), 5, FakeCluster.NOW, "a bad block", "no proof", FakeCluster.NOW)));
     }
 
     @AfterEach
@@ -83,6 +90,7 @@ class RestOpenApiTest extends OpenApiContract {
     @Override
     protected void askAll() throws IOException {
         askForPins();
+        askForCopies();
         askForPeers();
         for (String path : List.of("/id", "/version", "/health", "/health/ready", "/health/graph", "/health/alerts", "/health/bandwidth",
                 "/monitor/metrics", "/monitor/metrics/freespace", "/events", "/unpins", "/placement", "/placement/" + CID, "/balance",
@@ -94,6 +102,17 @@ class RestOpenApiTest extends OpenApiContract {
         ask("POST", "/ipfs/gc");
         lock();
         ask("POST", "/token", "", "Authorization: Basic YW5uOnNlY3JldA==");
+    }
+
+    private void askForCopies() throws IOException {
+        ask("POST", "/pins/" + CID);
+        ask("POST", "/pins/" + CID + "/verify");
+        for (String path : List.of("/scrub", "/copies/damaged", "/copies/kept")) {
+            ask("GET", path);
+        }
+        for (String path : List.of("/scrub", "/copies/purge", "/copies/release?all=true")) {
+            ask("POST", path);
+        }
     }
 
     @Test
