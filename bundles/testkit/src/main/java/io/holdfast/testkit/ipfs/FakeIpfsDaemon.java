@@ -39,6 +39,7 @@ public final class FakeIpfsDaemon implements AutoCloseable {
     private final Map<String, Script> early = new ConcurrentHashMap<>();
     private final Map<String, Script> always = new ConcurrentHashMap<>();
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> watching = ConcurrentHashMap.newKeySet();
     private final Queue<String> calls = new ConcurrentLinkedQueue<>();
     private final AtomicInteger accepted = new AtomicInteger();
     private volatile ServerSocket server;
@@ -81,7 +82,10 @@ public final class FakeIpfsDaemon implements AutoCloseable {
         return this;
     }
 
-    /** The next call of this path goes to this script before its body has come; the connection is closed afterwards, as Go does it. */
+    /**
+     * The next call of this path goes to this script before its body has come; the connection is closed afterwards, as Go does it. An
+     * import that pins its roots is not interrupted.
+     */
     public FakeIpfsDaemon interrupt(String path, Script script) {
         early.put(path, script);
         return this;
@@ -97,7 +101,7 @@ public final class FakeIpfsDaemon implements AutoCloseable {
         return this;
     }
 
-    /** What has been called: path and query, in order of arrival. */
+    /** What has been called: path and query, in order of arrival. It omits the calls with which a client watches for a restart. */
     public List<String> calls() {
         return List.copyOf(calls);
     }
@@ -107,9 +111,14 @@ public final class FakeIpfsDaemon implements AutoCloseable {
         return accepted.get();
     }
 
-    /** How many connections are open. */
+    /** How many connections are open, without those whose last call only watched for a restart. */
     public int open() {
-        return sockets.size();
+        return (int) sockets.stream().filter(socket -> !watching.contains(socket)).count();
+    }
+
+    /** Whether a garbage collection, or a pin behind one, waits for an open import. */
+    public boolean isCollectionWaiting() {
+        return rpc.gcLock.hasQueuedThreads();
     }
 
     /** Closes every connection, and goes on listening. */
@@ -141,6 +150,7 @@ public final class FakeIpfsDaemon implements AutoCloseable {
     /** Comes back on the same port, with its repository. */
     public void restart() {
         stop();
+        repo.clearCache();
         try {
             ServerSocket s = new ServerSocket();
             s.setReuseAddress(true);
@@ -197,8 +207,14 @@ public final class FakeIpfsDaemon implements AutoCloseable {
                 if (call == null) {
                     return;
                 }
-                calls.add(call.target());
+                if (call.path().equals("repo/version")) {
+                    watching.add(socket);
+                } else {
+                    watching.remove(socket);
+                    calls.add(call.target());
+                }
                 script(call.path()).run(call);
+                releasePinLock();
                 if (!call.ended()) {
                     return;
                 }
@@ -207,7 +223,15 @@ public final class FakeIpfsDaemon implements AutoCloseable {
             // the client went away, or a script broke off: either way this connection is over
             return;
         } finally {
+            releasePinLock();
             sockets.remove(socket);
+            watching.remove(socket);
+        }
+    }
+
+    private void releasePinLock() {
+        if (rpc.gcLock.getReadHoldCount() > 0) {
+            rpc.gcLock.readLock().unlock();
         }
     }
 
@@ -224,19 +248,28 @@ public final class FakeIpfsDaemon implements AutoCloseable {
         }
         int length = 0;
         boolean isChunked = false;
+        boolean awaitsContinue = false;
         for (String header = line(in); header != null && !header.isEmpty(); header = line(in)) {
             if (header.toLowerCase(Locale.ROOT).startsWith("content-length:")) {
                 length = Integer.parseInt(header.substring(15).trim());
             }
             isChunked |= header.equalsIgnoreCase("transfer-encoding: chunked");
+            awaitsContinue |= header.equalsIgnoreCase("expect: 100-continue");
         }
         String[] parts = request.split(" ");
         DaemonCall head = new DaemonCall(socket, in, out, parts[1], new byte[0]);
-        Script interruption = early.remove(head.path());
+        boolean pinsRoots = head.path().equals("dag/import") && head.arg("pin-roots").equals("true");
+        Script interruption = pinsRoots ? null : early.remove(head.path());
         if (interruption != null) {
             calls.add(head.target());
             interruption.run(head);
             return null;
+        }
+        if (pinsRoots) {
+            rpc.gcLock.readLock().lock();
+        }
+        if (awaitsContinue) {
+            head.raw("HTTP/1.1 100 Continue\r\n\r\n");
         }
         DaemonCall call = new DaemonCall(socket, in, out, parts[1], isChunked ? chunks(in) : in.readNBytes(length));
         if (!parts[0].equals("POST")) {

@@ -24,6 +24,8 @@ public final class FakeRepo {
     }
 
     private final Map<Multihash, byte[]> blocks = new HashMap<>();
+    /** Deleted blocks that kubo's cache still takes for present. */
+    private final Set<Multihash> cached = new HashSet<>();
     private final Map<Cid, String> pins = new LinkedHashMap<>();
 
     /** Puts this block there. */
@@ -36,9 +38,76 @@ public final class FakeRepo {
         return blocks.containsKey(cid.multihash());
     }
 
-    /** Takes this block away, as a broken disk would. */
+    /** Takes this block away, as a broken disk would. The daemon skips its put until a read or a restart shows that it is gone. */
     public synchronized void lose(Cid cid) {
+        if (blocks.remove(cid.multihash()) != null) {
+            cached.add(cid.multihash());
+        }
+    }
+
+    /** Flips a bit in the last byte of this block. The daemon serves the wrong bytes, and skips a put of the right ones. */
+    public synchronized void alter(Cid cid) {
+        byte[] altered = blocks.get(cid.multihash()).clone();
+        altered[altered.length - 1] ^= 1;
+        blocks.put(cid.multihash(), altered);
+    }
+
+    /** Whether this block is there and matches its hash. */
+    public synchronized boolean isIntact(Cid cid) {
+        return has(cid) && cid.multihash().verify(blocks.get(cid.multihash())) == Multihash.Verdict.MATCHES;
+    }
+
+    /** Forgets all blocks and pins. */
+    public synchronized void wipe() {
+        blocks.clear();
+        pins.clear();
+        clearCache();
+    }
+
+    synchronized void clearCache() {
+        cached.clear();
+    }
+
+    /** A put through the RPC. */
+    synchronized void store(Cid cid, byte[] data) {
+        if (!cached.contains(cid.multihash())) {
+            blocks.putIfAbsent(cid.multihash(), data);
+        }
+    }
+
+    /** {@code block/rm}: it looks for the CID in all pins, but removes the block by its hash. */
+    synchronized void remove(Cid cid) throws KuboError {
+        for (Map.Entry<Cid, String> pin : pins.entrySet()) {
+            try {
+                if (reach(pin.getKey(), pin.getValue()).contains(cid)) {
+                    throw new KuboError("pinned via " + pin.getKey());
+                }
+            } catch (KuboError e) {
+                throw e.getMessage().startsWith("pinned") ? e : new KuboError("pin check failed: " + e.getMessage());
+            }
+        }
         blocks.remove(cid.multihash());
+        cached.remove(cid.multihash());
+    }
+
+    /** {@code repo/verify?drop=true}: it bypasses the cache. Returns the number of blocks that it has read. */
+    synchronized int dropAltered() {
+        List<Multihash> all = List.copyOf(blocks.keySet());
+        all.stream().filter(hash -> hash.verify(blocks.get(hash)) == Multihash.Verdict.DIFFERS).forEach(hash -> lose(Cid.v1(Cid.RAW, hash)));
+        return all.size();
+    }
+
+    /** The CIDs that a pin protects. Raw blocks are not read. */
+    private Set<Cid> reach(Cid root, String type) throws KuboError {
+        Deque<Cid> todo = new ArrayDeque<>(List.of(root));
+        Set<Cid> seen = new HashSet<>();
+        while (!todo.isEmpty()) {
+            Cid next = todo.poll();
+            if (seen.add(next) && type.equals("recursive") && next.codec() == Cid.DAG_PB) {
+                DagPb.links(get(next)).forEach(l -> todo.add(l.cid()));
+            }
+        }
+        return seen;
     }
 
     /** What is pinned, and how: {@code recursive} or {@code direct}. */
@@ -59,6 +128,7 @@ public final class FakeRepo {
     synchronized byte[] get(Cid cid) throws KuboError {
         byte[] data = blocks.get(cid.multihash());
         if (data == null) {
+            cached.remove(cid.multihash());
             throw new KuboError("block was not found locally (offline): ipld: could not find " + cid);
         }
         return data;
@@ -74,6 +144,9 @@ public final class FakeRepo {
             pins.put(cid, "direct");
             return 0;
         }
+        dag(cid, false);
+        // kubo removes an existing pin before it reads the DAG, and does not restore it
+        pins.remove(cid, "recursive");
         int n = dag(cid, true).size();
         pins.put(cid, "recursive");
         return n;
@@ -150,16 +223,12 @@ public final class FakeRepo {
         return blocks.values().stream().mapToLong(b -> b.length).sum();
     }
 
-    /** Removes what no pin reaches. */
-    synchronized List<Cid> collect() {
+    /** Removes what no pin reaches. Removes nothing if a pin lacks a block that may have links. */
+    synchronized List<Cid> collect() throws KuboError {
         Set<Multihash> live = new HashSet<>();
-        pins.forEach((cid, type) -> {
-            try {
-                dag(cid, type.equals("recursive")).forEach(c -> live.add(c.multihash()));
-            } catch (KuboError e) {
-                live.add(cid.multihash());
-            }
-        });
+        for (Map.Entry<Cid, String> pin : pins.entrySet()) {
+            reach(pin.getKey(), pin.getValue()).forEach(c -> live.add(c.multihash()));
+        }
         List<Cid> removed = new ArrayList<>();
         for (Multihash hash : List.copyOf(blocks.keySet())) {
             if (!live.contains(hash)) {

@@ -10,12 +10,18 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /** The calls of kubo's RPC that a cluster makes. Source: answers of kubo 0.43. */
 final class FakeRpc {
     private static final Map<String, Integer> CODECS = Map.of("raw", 0x55, "dag-pb", 0x70, "dag-cbor", 0x71, "dag-json", 0x0129);
+    /** Where the CID begins in the header of a CAR with one root. */
+    private static final int ROOT_IN_HEADER = 13;
 
     private final FakeRepo repo;
+    /** Pins share it and a collection takes it alone. As in Go, a waiting collection stops later pins. */
+    final ReentrantReadWriteLock gcLock = new ReentrantReadWriteLock(true);
     volatile boolean searches;
 
     FakeRpc(FakeRepo repo) {
@@ -30,9 +36,15 @@ final class FakeRpc {
                 case "version" -> call.answer(200, "{\"Version\":\"0.43.0\",\"Commit\":\"\",\"Repo\":\"18\"}\n");
                 case "pin/ls" -> pinLs(call);
                 case "pin/add" -> pinAdd(call);
+                case "repo/version" -> call.answer(200, "{\"Version\":\"18\"}\n");
+                case "repo/verify" -> call.answer(200, "{\"Msg\":\"\",\"Progress\":1}\n".repeat(call.arg("drop").equals("true") ? repo.dropAltered() : 0));
+                case "block/rm" -> blockRm(call);
                 case "pin/rm" -> {
                     Cid cid = cid(call.arg("arg"));
-                    repo.unpin(cid);
+                    locked(gcLock.readLock(), () -> {
+                        repo.unpin(cid);
+                        return cid;
+                    });
                     call.answer(200, "{\"Pins\":[\"" + cid + "\"]}\n");
                 }
                 case "pin/update" -> pinUpdate(call);
@@ -53,6 +65,32 @@ final class FakeRpc {
             }
         } catch (FakeRepo.KuboError e) {
             call.error(e.getMessage());
+        }
+    }
+
+    private interface Change<T> {
+        T run() throws FakeRepo.KuboError;
+    }
+
+    private static <T> T locked(Lock lock, Change<T> change) throws FakeRepo.KuboError {
+        lock.lock();
+        try {
+            return change.run();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void blockRm(DaemonCall call) throws IOException, FakeRepo.KuboError {
+        Cid cid = cid(call.arg("arg"));
+        try {
+            locked(gcLock.writeLock(), () -> {
+                repo.remove(cid);
+                return cid;
+            });
+            call.answer(200, "{\"Hash\":\"" + cid + "\"}\n");
+        } catch (FakeRepo.KuboError e) {
+            call.answer(200, "{\"Hash\":\"" + cid + "\",\"Error\":\"" + e.getMessage() + "\"}\n");
         }
     }
 
@@ -94,7 +132,14 @@ final class FakeRpc {
             call.hang();
             return;
         }
-        int blocks = repo.pin(cid, recursive);
+        byte[] root = repo.has(cid) ? repo.get(cid) : null;
+        int blocks = locked(gcLock.readLock(), () -> {
+            // kubo reads the root before it takes the lock, and stores it again afterwards
+            if (root != null) {
+                repo.store(cid, root);
+            }
+            return repo.pin(cid, recursive);
+        });
         if (blocks > 0 && call.arg("progress").equals("true")) {
             call.chunk("{\"Progress\":" + blocks + ",\"Bytes\":0}\n");
         }
@@ -110,8 +155,12 @@ final class FakeRpc {
 
     private void gc(DaemonCall call) throws IOException {
         call.chunk("");
-        for (Cid removed : repo.collect()) {
-            call.chunk("{\"Key\":{\"/\":\"" + removed + "\"}}\n");
+        try {
+            for (Cid removed : locked(gcLock.writeLock(), repo::collect)) {
+                call.chunk("{\"Key\":{\"/\":\"" + removed + "\"}}\n");
+            }
+        } catch (FakeRepo.KuboError e) {
+            call.chunk("{\"Key\":null,\"Error\":\"garbage collection aborted: could not retrieve some links\"}\n");
         }
         call.end(null);
     }
@@ -132,7 +181,10 @@ final class FakeRpc {
             byte[] digest = MessageDigest.getInstance(name.equals("sha2-512") ? "SHA-512" : "SHA-256").digest(data);
             Cid cid = call.arg("format").equals("v0") ? Cid.v0(digest)
                     : Cid.v1(CODECS.getOrDefault(call.arg("cid-codec"), Cid.RAW), Multihash.of(name, digest));
-            repo.put(new DagPb.Block(cid, data));
+            repo.store(cid, data);
+            if (call.arg("pin").equals("true")) {
+                repo.pinned(cid, "recursive");
+            }
             call.answer(200, "{\"Key\":\"" + cid + "\",\"Size\":" + data.length + "}\n");
         } catch (NoSuchAlgorithmException e) {
             throw new IOException(e);
@@ -140,8 +192,12 @@ final class FakeRpc {
     }
 
     private void dagImport(DaemonCall call) throws IOException, FakeRepo.KuboError {
+        if (!new String(call.body(), StandardCharsets.ISO_8859_1).contains("\r\n\r\n")) {
+            call.end(null);
+            return;
+        }
         ByteBuffer car = ByteBuffer.wrap(part(call.body()));
-        section(car);
+        byte[] header = section(car);
         int blocks = 0;
         for (; car.hasRemaining(); blocks++) {
             byte[] section = section(car);
@@ -150,9 +206,23 @@ final class FakeRpc {
             if (cid.multihash().verify(data) != Multihash.Verdict.MATCHES) {
                 throw new FakeRepo.KuboError("import failed: mismatch in content integrity, expected: " + cid);
             }
-            repo.put(new DagPb.Block(cid, data));
+            repo.store(cid, data);
+        }
+        if (call.arg("pin-roots").equals("true")) {
+            pinRoot(call, Cid.ofPrefix(header, ROOT_IN_HEADER));
+            return;
         }
         call.answer(200, "{\"Stats\":{\"BlockCount\":" + blocks + ",\"BlockBytesCount\":" + car.capacity() + "}}\n");
+    }
+
+    private void pinRoot(DaemonCall call, Cid root) throws IOException {
+        String error = "";
+        try {
+            repo.pin(root, true);
+        } catch (FakeRepo.KuboError e) {
+            error = e.getMessage();
+        }
+        call.answer(200, "{\"Root\":{\"Cid\":{\"/\":\"" + root + "\"},\"PinErrorMsg\":\"" + error + "\"}}\n");
     }
 
     /** The next section of a CAR, which has its length before it. */
