@@ -26,6 +26,8 @@ final class Availability {
 
     private final String daemon;
     private final EventListener events;
+    private final RestartWatch restarts = new RestartWatch(System.nanoTime());
+    private volatile boolean wasUp;
     private volatile String reason;
     private long period;
     private long failedAt;
@@ -75,8 +77,45 @@ final class Availability {
         if (reason != null) {
             LOG.info("IPFS daemon at {} is reachable again", daemon);
             reason = null;
-            events.happened(Event.of(EventKind.IPFS_UP, Instant.now(), Map.of("daemon", daemon)));
+            restarts.announced();
+            announce();
         }
+    }
+
+    /** Tells of restarts that no failed connection has shown. */
+    RestartWatch restarts() {
+        return restarts;
+    }
+
+    /** Whether the daemon has left or may have restarted, and has not answered since. */
+    boolean needsAnswer() {
+        return reason != null || wasUp && restarts.hasDoubt();
+    }
+
+    /** Announces a restart whose time has come. */
+    void tick(long now) {
+        if (reason == null && restarts.takeDue(now)) {
+            if (wasUp) {
+                LOG.info("IPFS daemon at {} has closed its connections and may have restarted", daemon);
+            }
+            announce();
+        }
+    }
+
+    private void announce() {
+        wasUp = true;
+        events.happened(up());
+    }
+
+    /** Repeats the last {@code ipfs_up} for a listener that came too late for it, if it still holds. Any thread. */
+    void repeatUp(EventListener late) {
+        if (wasUp && reason == null) {
+            late.happened(up());
+        }
+    }
+
+    private Event up() {
+        return Event.of(EventKind.IPFS_UP, Instant.now(), Map.of("daemon", daemon));
     }
 
     /** Whether the last attempt succeeded, or there was none. Any thread. */

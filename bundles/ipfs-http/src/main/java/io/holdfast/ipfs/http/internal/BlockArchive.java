@@ -36,13 +36,17 @@ final class BlockArchive {
 
     private static ByteBuffer section(int length, byte[] begin) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(begin.length + 5);
-        int left = length;
+        writeVarint(out, length);
+        out.writeBytes(begin);
+        return ByteBuffer.wrap(out.toByteArray());
+    }
+
+    static void writeVarint(ByteArrayOutputStream out, int value) {
+        int left = value;
         for (; left >= 0x80; left >>>= 7) {
             out.write(left & 0x7f | 0x80);
         }
         out.write(left);
-        out.writeBytes(begin);
-        return ByteBuffer.wrap(out.toByteArray());
     }
 
     void add(Cid cid, ByteBuffer data) {

@@ -34,10 +34,19 @@ final class Blocks {
      * @throws ClusterException.Invalid for a codec or a hash function that the daemon has no name for
      */
     static Call.Request put(Cid cid, ByteBuffer data, Duration limit) {
+        return put(cid, data, false, limit);
+    }
+
+    /** As {@link #put}, and kubo pins the block recursively without reading its children. */
+    static Call.Request putPinned(Cid cid, ByteBuffer data, Duration limit) {
+        return put(cid, data, true, limit);
+    }
+
+    private static Call.Request put(Cid cid, ByteBuffer data, boolean pins, Duration limit) {
         Multihash hash = cid.multihash();
         // kubo knows a version 0 CID by the older option alone. A pin that waits for this block takes it only by the CID that it looks for
         String kind = cid.version() == 0 ? "format=v0" : "cid-codec=" + name(CODECS.get(cid.codec()), "codec", cid.codec(), cid);
-        String path = "block/put?allow-big-block=true&" + kind + "&mhlen=" + hash.digest().length + "&mhtype=" + name(Multihash.nameOf(hash.code()), "hash function", hash.code(), cid) + "&pin=false";
+        String path = "block/put?allow-big-block=true&" + kind + "&mhlen=" + hash.digest().length + "&mhtype=" + name(Multihash.nameOf(hash.code()), "hash function", hash.code(), cid) + "&pin=" + pins;
         return upload(path, List.of(data.duplicate()), limit);
     }
 
@@ -49,6 +58,16 @@ final class Blocks {
     /** As {@link #archive}, of a CAR that comes bit by bit, its parts between {@link #head()} and {@link #tail()}. */
     static Call.Request archive(GrowingBody body, Duration limit) {
         return new Call.Request(IMPORT, FORM, List.of(), body, CallKind.LONG, true, limit);
+    }
+
+    /** The request of an {@link ImportHold}. */
+    static Call.Request hold(String path, GrowingBody body, Duration limit) {
+        return new Call.Request(path, FORM, List.of(), body, CallKind.HOLD, true, limit);
+    }
+
+    /** A whole body without any file. */
+    static ByteBuffer noFile() {
+        return StandardCharsets.US_ASCII.encode("--" + BOUNDARY + "--\r\n");
     }
 
     private static Call.Request upload(String path, List<ByteBuffer> file, Duration limit) {

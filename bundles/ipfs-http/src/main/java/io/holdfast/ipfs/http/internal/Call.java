@@ -11,6 +11,21 @@ import java.util.List;
 final class Call implements ResponseParser.Sink {
     /** Takes the answer, on the transport's thread: short, and never blocking. Either end or failure comes, once. */
     interface Receiver {
+        /** Ignores the answer. */
+        Receiver NONE = new Receiver() {
+            @Override
+            public void onBody(ByteBuffer piece) {
+            }
+
+            @Override
+            public void onEnd() {
+            }
+
+            @Override
+            public void onFailure(ClusterException e) {
+            }
+        };
+
         void onBody(ByteBuffer piece);
 
         void onEnd();
@@ -35,6 +50,7 @@ final class Call implements ResponseParser.Sink {
             long length = body.stream().mapToLong(ByteBuffer::remaining).sum();
             String head = "POST /api/v0/" + path + " HTTP/1.1\r\nHost: " + authority + "\r\nUser-Agent: holdfast\r\n"
                     + (rest == null ? "Content-Length: " + length : "Transfer-Encoding: chunked")
+                    + (awaitsContinue() ? "\r\nExpect: 100-continue" : "")
                     + (authorization.value().isEmpty() ? "" : "\r\nAuthorization: " + authorization.value())
                     + (type == null ? "" : "\r\nContent-Type: " + type) + "\r\n\r\n";
             ByteBuffer[] all = new ByteBuffer[1 + body.size()];
@@ -43,6 +59,11 @@ final class Call implements ResponseParser.Sink {
                 all[i] = body.get(i - 1).duplicate();
             }
             return all;
+        }
+
+        /** Whether no byte of the body is sent before the daemon asks for it. */
+        boolean awaitsContinue() {
+            return rest != null && rest.awaitsContinue();
         }
 
         static Request of(String path, Duration limit) {
@@ -55,6 +76,10 @@ final class Call implements ResponseParser.Sink {
 
         static Request localBlock(String path, Duration limit) {
             return new Request(path, null, List.of(), null, CallKind.LOCAL_BLOCK, false, limit);
+        }
+
+        static Request check(String path, Duration limit) {
+            return new Request(path, null, List.of(), null, CallKind.CHECK, false, limit);
         }
 
         static Request slow(String path, Duration limit) {
@@ -88,6 +113,18 @@ final class Call implements ResponseParser.Sink {
     /** Whether its time is over. */
     boolean isLate(long now) {
         return request.limit != null && now - since > request.limit.toNanos();
+    }
+
+    /** Whether a proxy has answered that it cannot reach the daemon. */
+    boolean hasProxyFailed() {
+        return KuboErrors.isProxyFailure(status);
+    }
+
+    @Override
+    public void onContinue() {
+        if (request.rest != null) {
+            request.rest.continued().complete(null);
+        }
     }
 
     @Override

@@ -9,6 +9,10 @@ enum CallKind {
     SHORT(64),
     /** The daemon sends a block that it has. Each of these calls holds a block in memory. */
     LOCAL_BLOCK(8),
+    /** As {@link #LOCAL_BLOCK}, for a verification, a repair or an add. */
+    CHECK(8),
+    /** Keeps garbage collection away from an upload. */
+    HOLD(256),
     /** The daemon may look for content on its network, up to the timeout if nobody has it. */
     LOOKUP(512),
     /** Lasts as long as its work, such as a pin. */

@@ -28,6 +28,9 @@ final class Connection {
     boolean used;
     boolean connecting = true;
     long since;
+    final long openedAt = System.nanoTime();
+    /** When its last request was sent. */
+    long sentAt;
 
     Connection(SocketChannel channel, TlsLayer tls) {
         this.channel = channel;
@@ -52,6 +55,7 @@ final class Connection {
         this.call = call;
         call.connection = this;
         out = request;
+        sentAt = System.nanoTime();
         written = 0;
         rest = call.request.rest();
         parser = new ResponseParser(call);

@@ -24,6 +24,7 @@ final class FilestoreUpload implements ReferenceUpload {
     private static final Logger LOG = LoggerFactory.getLogger(FilestoreUpload.class);
 
     private final HttpIpfsConnector kubo;
+    private final StoredCopies copies;
     private final String chunker;
     private final FilestoreAdd.Factory adds;
     private final FilestoreRoot root;
@@ -31,8 +32,9 @@ final class FilestoreUpload implements ReferenceUpload {
     private @Nullable FilestoreAdd add;
     private boolean isClosed;
 
-    private FilestoreUpload(HttpIpfsConnector kubo, String chunker, FilestoreAdd.Factory adds, FilestoreRoot root) {
+    private FilestoreUpload(HttpIpfsConnector kubo, StoredCopies copies, String chunker, FilestoreAdd.Factory adds, FilestoreRoot root) {
         this.kubo = kubo;
+        this.copies = copies;
         this.chunker = URLEncoder.encode(chunker, StandardCharsets.UTF_8);
         this.adds = adds;
         this.root = root;
@@ -42,7 +44,8 @@ final class FilestoreUpload implements ReferenceUpload {
      * Begins with an add that kubo must refuse. The refusal names the root, or says that the filestore is off. {@code repo/stat} would
      * count all blocks before it names the folder.
      */
-    static CompletableFuture<ReferenceUpload> begin(HttpIpfsConnector kubo, String chunker, FilestoreAdd.Factory adds) {
+    static CompletableFuture<ReferenceUpload> begin(HttpIpfsConnector kubo, StoredCopies copies, String chunker,
+            FilestoreAdd.Factory adds) {
         FilestoreAdd probe = adds.begin("", "?");
         // kubo looks at the path only for a block that it does not have
         probe.write(StandardCharsets.US_ASCII.encode(UUID.randomUUID().toString()));
@@ -50,7 +53,7 @@ final class FilestoreUpload implements ReferenceUpload {
             if (e == null) {
                 throw KuboErrors.notUnderstood("add?nocopy=true", "it accepts a path outside its root");
             }
-            return new FilestoreUpload(kubo, chunker, adds, FilestoreRoot.of(ClusterException.of(e)));
+            return new FilestoreUpload(kubo, copies, chunker, adds, FilestoreRoot.of(ClusterException.of(e)));
         });
     }
 
@@ -63,8 +66,9 @@ final class FilestoreUpload implements ReferenceUpload {
     public synchronized CompletableFuture<@Nullable Void> put(Cid cid, ByteBuffer data) {
         // all empty files share one block, which should not depend on any of them
         if (cid.codec() != Cid.RAW || !data.hasRemaining()) {
-            return kubo.putWanted(cid, data);
+            return copies.putBlock(cid, data, () -> kubo.putWanted(cid, data));
         }
+        copies.delayCollection();
         if (check == null) {
             return noFile();
         }

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +26,27 @@ final class GrowingBody {
 
     private final Deque<Part> waiting = new ArrayDeque<>();
     private List<Part> sending = List.of();
+    private final CompletableFuture<Void> continued = new CompletableFuture<>();
+    private boolean awaitsContinue;
     private boolean isWhole;
     private boolean hasEnded;
     private volatile Runnable listener = () -> {};
+
+    /** A body to which the caller adds nothing before {@link #continued} completes. */
+    static GrowingBody afterContinue() {
+        GrowingBody body = new GrowingBody();
+        body.awaitsContinue = true;
+        return body;
+    }
+
+    boolean awaitsContinue() {
+        return awaitsContinue;
+    }
+
+    /** Completes on the transport's thread when the daemon has answered {@code 100 Continue}. */
+    CompletableFuture<Void> continued() {
+        return continued;
+    }
 
     /** Is run whenever there is more to send. */
     void listen(Runnable more) {

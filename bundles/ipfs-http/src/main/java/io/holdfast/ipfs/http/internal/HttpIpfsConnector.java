@@ -21,8 +21,10 @@ import io.holdfast.spi.ipfs.BlockUpload;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.ipfs.IpfsCounts;
 import io.holdfast.spi.ipfs.PinProgress;
+import io.holdfast.spi.ipfs.ReadPace;
 import io.holdfast.spi.ipfs.ReferenceUpload;
 import io.holdfast.spi.ipfs.RepoCapacity;
+import io.holdfast.spi.ipfs.Verification;
 import io.holdfast.spi.metric.MetricSink;
 import io.holdfast.spi.metric.MetricSource;
 import io.holdfast.spi.part.Parts;
@@ -55,6 +57,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
         property = {Parts.VARIANT + "=http", "service.ranking:Integer=0"})
 public final class HttpIpfsConnector implements IpfsConnector, MetricSource {
     private static final String OFFLINE = "this action must be run in online mode, try running 'ipfs daemon' first";
+    private static final Duration LINGER = Duration.ofSeconds(3);
 
     private final KuboSettings settings;
     private final boolean allowsNoCopy;
@@ -63,7 +66,9 @@ public final class HttpIpfsConnector implements IpfsConnector, MetricSource {
     private final EventListeners events = new EventListeners();
     private final IpfsCounts counts = new IpfsCounts();
     private final BlockSupply supply = new BlockSupply(new LocalStore(this), new SteadyClock(), workers.timer());
-    private Transport transport;
+    private final Duration linger;
+    private volatile Transport transport;
+    private StoredCopies copies;
     private KuboRpc rpc;
     private Pinning pinning;
     private RepoLimit limit;
@@ -73,14 +78,16 @@ public final class HttpIpfsConnector implements IpfsConnector, MetricSource {
     /** @throws IllegalArgumentException names the key that is wrong, its value and what is expected */
     @Activate
     public HttpIpfsConnector(HttpConfig config) {
-        this(KuboSettings.of(config), null, config.allow__nocopy());
+        this(KuboSettings.of(config), null, config.allow__nocopy(), LINGER);
     }
 
     HttpIpfsConnector(KuboSettings settings, SSLContext tls) {
-        this(settings, tls, false);
+        this(settings, tls, false, LINGER);
     }
 
-    private HttpIpfsConnector(KuboSettings settings, SSLContext tls, boolean allowsNoCopy) {
+    /** @param linger how long garbage collection waits for the pin of an upload that has ended */
+    HttpIpfsConnector(KuboSettings settings, SSLContext tls, boolean allowsNoCopy, Duration linger) {
+        this.linger = linger;
         this.settings = settings;
         this.allowsNoCopy = allowsNoCopy;
         this.tls = tls;
@@ -89,6 +96,9 @@ public final class HttpIpfsConnector implements IpfsConnector, MetricSource {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     void addListener(EventListener listener) {
         events.add(listener);
+        if (transport != null) {
+            transport.repeatUp(listener);
+        }
     }
 
     void removeListener(EventListener listener) {
@@ -120,11 +130,15 @@ public final class HttpIpfsConnector implements IpfsConnector, MetricSource {
         writer = new BlockWriter(this::putAlone, this::call, settings.requestTimeout());
         uploads = new Uploads(request -> call(request, KuboAnswers::imported), this::putAlone, counts, workers.callbacks(), settings.requestTimeout());
         limit = new RepoLimit(settings.node(), this::repoPath, workers.lookups());
+        copies = new StoredCopies(this, settings, workers, supply::exchange, linger);
         transport.start();
     }
 
     @Deactivate
     public void stop() {
+        if (copies != null) {
+            copies.close();
+        }
         if (transport != null) {
             transport.close();
         }
@@ -149,25 +163,30 @@ public final class HttpIpfsConnector implements IpfsConnector, MetricSource {
     @Override
     public CompletableFuture<Void> pin(Pin pin, LongConsumer progress) {
         RunningPin running = supply.began(pin, progress);
-        CompletableFuture<Void> call = counts.pinRequest(operation(op -> pinning.pin(op, pin, running::pinned)));
-        running.whole().whenComplete((whole, full) -> {
-            if (full == null) {
-                pinAgain(pin, call);
-            } else {
-                call.completeExceptionally(full);
-            }
-        });
+        CompletableFuture<Void> call = counts.pinRequest(new SuppliedPin(pin, running,
+                (version, told) -> operation(op -> pinning.pin(op, version, told))).begin());
         call.whenComplete((done, e) -> supply.ended(running));
         return call;
     }
 
-    /** kubo may wait for ever for a block that was stored just when it began to look for it; a second call finds all blocks there. */
-    private void pinAgain(Pin pin, CompletableFuture<Void> waiting) {
-        // two updates at a time would leave two pins of the same content in kubo
-        Pin whole = pin.withOptions(pin.options().withPinUpdate(null));
-        CompletableFuture<Void> again = operation(op -> pinning.pin(op, whole, blocks -> { }));
-        again.thenRun(() -> waiting.complete(null));
-        waiting.whenComplete((done, e) -> again.cancel(false));
+    @Override
+    public CompletableFuture<Void> pinStored(Pin pin, LongConsumer progress) {
+        return copies.pinStored(pin, progress, () -> counts.changed(1));
+    }
+
+    /** Sends {@code pin/add} without asking whether the CID is pinned. */
+    CompletableFuture<Void> addPin(Pin pin, LongConsumer progress) {
+        return operation(op -> pinning.add(op, pin, progress));
+    }
+
+    @Override
+    public CompletableFuture<Verification> verify(Pin pin, ReadPace pace) {
+        return copies.verify(pin, pace);
+    }
+
+    @Override
+    public CompletableFuture<Void> repair(Pin pin, LongConsumer progress) {
+        return copies.repair(pin, progress);
     }
 
     @Override
@@ -280,12 +299,12 @@ public final class HttpIpfsConnector implements IpfsConnector, MetricSource {
             return data.equals(ByteBuffer.wrap(cid.multihash().digest())) ? CompletableFuture.completedFuture(null)
                     : CompletableFuture.failedFuture(new ClusterException.Invalid("block " + cid + ": its bytes are not those of its CID"));
         }
-        return counts.put(writer.put(cid, data), data.remaining());
+        return counts.put(copies.putBlock(cid, data, () -> writer.put(cid, data)), data.remaining());
     }
 
     @Override
     public CompletableFuture<BlockUpload> upload() {
-        return uploads.begin();
+        return uploads.begin().thenApply(copies::healing);
     }
 
     @Override
@@ -294,7 +313,7 @@ public final class HttpIpfsConnector implements IpfsConnector, MetricSource {
             return CompletableFuture.failedFuture(
                     new ClusterException.Invalid("parameter nocopy: found 'true', expected false while holdfast.ipfs_http.allow_nocopy is off"));
         }
-        return FilestoreUpload.begin(this, chunker,
+        return FilestoreUpload.begin(this, copies, chunker,
                 (options, location) -> new FilestoreAdd(this, options, location, workers.callbacks(), settings.requestTimeout()));
     }
 
@@ -303,21 +322,22 @@ public final class HttpIpfsConnector implements IpfsConnector, MetricSource {
         return counts.put(putAlone(cid, data), data.remaining());
     }
 
-    private CompletableFuture<Void> putAlone(Cid cid, ByteBuffer data) {
+    CompletableFuture<Void> putAlone(Cid cid, ByteBuffer data) {
         return operation(op -> rpc.call(op, Blocks.put(cid, data, settings.requestTimeout()), body -> KuboAnswers.stored(cid, body)));
     }
 
     @Override
     public CompletableFuture<ByteBuffer> getBlock(Cid cid) {
-        return getBlock(cid, Call.Request.lookup("block/get?arg=" + cid, settings.requestTimeout()));
+        return copies.getBlock(cid);
     }
 
     @Override
     public CompletableFuture<ByteBuffer> getLocalBlock(Cid cid) {
-        return getBlock(cid, Call.Request.localBlock("block/get?arg=" + cid + "&offline=true", settings.requestTimeout()));
+        return copies.getLocalBlock(cid);
     }
 
-    private CompletableFuture<ByteBuffer> getBlock(Cid cid, Call.Request request) {
+    /** The bytes that kubo sends, unchecked. */
+    CompletableFuture<ByteBuffer> block(Cid cid, Call.Request request) {
         return Blocks.isIdentity(cid) ? CompletableFuture.completedFuture(ByteBuffer.wrap(cid.multihash().digest()))
                 : operation(op -> rpc.block(op, request));
     }
@@ -328,6 +348,10 @@ public final class HttpIpfsConnector implements IpfsConnector, MetricSource {
 
     <T> CompletableFuture<T> call(Call.Request request, KuboRpc.Reader<T> reader) {
         return operation(op -> rpc.call(op, request, reader));
+    }
+
+    CompletableFuture<Void> lines(Call.Request request, KuboRpc.LineReader reader) {
+        return operation(op -> rpc.lines(op, request, reader));
     }
 
     private <T> CompletableFuture<T> operation(Function<Operation<T>, CompletableFuture<T>> steps) {

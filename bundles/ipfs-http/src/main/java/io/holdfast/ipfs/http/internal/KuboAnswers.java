@@ -72,6 +72,14 @@ final class KuboAnswers {
         return Json.object(body).get("Stats") instanceof Map<?, ?> stats && stats.get("BlockCount") instanceof Long blocks ? blocks : 0;
     }
 
+    /** Of {@code pin/rm}: fails unless the daemon names the pin that it has removed. */
+    static @Nullable Void unpinned(byte[] body) throws IOException {
+        if (Json.list(Lines.object("pin/rm", body, 0, body.length), "Pins").isEmpty()) {
+            throw new IOException("it names no removed pin");
+        }
+        return null;
+    }
+
     /** Of {@code resolve}. */
     static Cid resolved(byte[] body) throws IOException {
         String path = Json.text(Json.object(body), "Path");

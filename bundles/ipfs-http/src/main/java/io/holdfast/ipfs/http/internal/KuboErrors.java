@@ -23,6 +23,11 @@ final class KuboErrors {
     private static final List<String> STOPPING = List.of("context canceled", "promise channel was closed", "pinner closed", "datastore closed",
             "leveldb: closed", "pebble: closed");
 
+    /** Go's and Windows' texts for a file that cannot be read. A lack of memory or of file handles says nothing about a block. */
+    private static final List<String> UNREADABLE = List.of("input/output error", "no such file or directory", "is a directory",
+            "not a directory", "permission denied", "structure needs cleaning", "bad message", "Message: EOF", "Message: unexpected EOF",
+            "cannot find the file specified.", "cannot find the path specified.", "(cyclic redundancy check).");
+
     private KuboErrors() {
     }
 
@@ -38,7 +43,12 @@ final class KuboErrors {
                     + " Set holdfast.ipfs_http.authorization to the AuthSecret of kubo's API.Authorizations", RETRY);
         }
         String text = "IPFS request failed (is it running?) (" + path + "). Code " + status + ": " + shown(body.strip());
-        return status >= 502 && status <= 504 ? new ClusterException.NotReady(text, RETRY) : new ClusterException.Refused(text);
+        return isProxyFailure(status) ? new ClusterException.NotReady(text, RETRY) : new ClusterException.Refused(text);
+    }
+
+    /** Whether a proxy uses this status to say that it cannot reach the daemon. */
+    static boolean isProxyFailure(int status) {
+        return status >= 502 && status <= 504;
     }
 
     /** For an error that came after the status 200, in the stream or in its trailer. */
@@ -62,6 +72,17 @@ final class KuboErrors {
     static boolean isRefused(Throwable e, String ending) {
         Throwable cause = e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
         return cause instanceof ClusterException.Refused && cause.getMessage().endsWith(ending);
+    }
+
+    /** Whether a kubo with {@code Datastore.HashOnRead} has found a block altered. */
+    static boolean isHashMismatch(ClusterException e) {
+        return isRefused(e, "block in storage has different hash than requested");
+    }
+
+    /** Whether kubo cannot read the file of a block, or the file to which its filestore refers. */
+    static boolean isUnreadable(ClusterException e) {
+        return UNREADABLE.stream().anyMatch(ending -> isRefused(e, ending))
+                || e instanceof ClusterException.Refused && e.getMessage().contains("Message: data in file did not match");
     }
 
     /** Whether this is what kubo says after a garbage collection that has told of errors, each in a line of its own. */

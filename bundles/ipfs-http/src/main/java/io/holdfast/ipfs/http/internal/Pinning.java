@@ -21,6 +21,7 @@ final class Pinning {
     private static final int MAX_ORIGINS = 10;
     private static final String NOT_PINNED = "not pinned";
     private static final String NOT_PINNED_OR_INDIRECTLY = "not pinned or pinned indirectly";
+    private static final String PINNED_RECURSIVELY = "already pinned recursively";
 
     private final KuboSettings settings;
     private final KuboRpc rpc;
@@ -60,13 +61,41 @@ final class Pinning {
         if (settings.unpinDisable()) {
             return CompletableFuture.failedFuture(new ClusterException.Refused("ipfs unpinning is disallowed by configuration on this peer"));
         }
+        return remove(op, cid, () -> counts.changed(-1));
+    }
+
+    private CompletableFuture<Void> remove(Operation<?> op, Cid cid, Runnable ifRemoved) {
         Call.Request request = Call.Request.slow("pin/rm?arg=" + cid, settings.unpinTimeout());
-        return rpc.call(op, request, body -> null).thenRun(() -> counts.changed(-1)).exceptionallyCompose(
+        return rpc.call(op, request, KuboAnswers::unpinned).thenRun(ifRemoved).exceptionallyCompose(
                 e -> KuboErrors.isRefused(e, NOT_PINNED_OR_INDIRECTLY) ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(e));
     }
 
-    /** Pins as the pin says. */
+    /** Pins as the pin says. A direct pin replaces a recursive one, and the reverse. */
     CompletableFuture<Void> pin(Operation<?> op, Pin pin, LongConsumer progress) {
+        CompletableFuture<Void> pinned = pinIfMissing(op, pin, progress);
+        if (pin.maxDepth() != 0) {
+            return pinned;
+        }
+        RootGuard guard = RootGuard.of(pin.cid());
+        return pinned.exceptionallyCompose(e -> KuboErrors.isRefused(e, PINNED_RECURSIVELY) ? lower(op, pin, guard) : CompletableFuture.failedFuture(e))
+                // an interrupted change of the mode may have left the guard
+                .thenCompose(direct -> status(op, guard.cid(), PinMode.RECURSIVE))
+                .thenCompose(s -> s == IpfsPinStatus.RECURSIVE ? remove(op, guard.cid(), () -> { }) : CompletableFuture.completedFuture(null));
+    }
+
+    /** Kubo has no call that makes a recursive pin direct. The guard protects the root between the two pins. */
+    private CompletableFuture<Void> lower(Operation<?> op, Pin pin, RootGuard guard) {
+        if (settings.unpinDisable()) {
+            return CompletableFuture.failedFuture(new ClusterException.Refused(
+                    pin.cid() + " stays pinned recursively: ipfs unpinning is disallowed by configuration on this peer"));
+        }
+        return rpc.call(op, Blocks.putPinned(guard.cid(), guard.block(), settings.requestTimeout()), body -> KuboAnswers.stored(guard.cid(), body))
+                .thenCompose(guarded -> remove(op, pin.cid(), () -> { }))
+                .thenCompose(removed -> add(op, pin, blocks -> { }));
+    }
+
+    /** The check comes first because kubo removes an existing pin when it begins to pin that CID again. */
+    private CompletableFuture<Void> pinIfMissing(Operation<?> op, Pin pin, LongConsumer progress) {
         return status(op, pin.cid(), PinMode.ofDepth(pin.maxDepth())).thenCompose(status -> {
             if (status.isPinned(pin.maxDepth())) {
                 return CompletableFuture.completedFuture(null);
@@ -84,17 +113,20 @@ final class Pinning {
 
     /** Helps the daemon to find the content; a failure is no reason not to try. */
     private void connectOrigins(Operation<?> op, Pin pin) {
-        List<Multiaddr> origins = pin.options().origins();
-        if (origins == null) {
-            return;
-        }
-        for (Multiaddr origin : origins.subList(0, Math.min(MAX_ORIGINS, origins.size()))) {
+        for (Multiaddr origin : origins(pin)) {
             CompletableFuture<Void> connecting = connector.apply(origin);
             op.whenComplete((done, e) -> connecting.cancel(false));
         }
     }
 
-    private CompletableFuture<Void> add(Operation<?> op, Pin pin, LongConsumer progress) {
+    /** The origins to which kubo connects. */
+    static List<Multiaddr> origins(Pin pin) {
+        List<Multiaddr> origins = pin.options().origins();
+        return origins == null ? List.of() : origins.subList(0, Math.min(MAX_ORIGINS, origins.size()));
+    }
+
+    /** Pins a CID that kubo does not pin recursively yet. */
+    CompletableFuture<Void> add(Operation<?> op, Pin pin, LongConsumer progress) {
         int depth = pin.maxDepth();
         String path = "pin/add?arg=" + pin.cid()
                 + (depth == 0 ? "&recursive=false" : depth < 0 ? "&recursive=true" : "&max-depth=" + depth + "&recursive=true") + "&progress=true"

@@ -13,6 +13,10 @@ import java.util.Locale;
 final class ResponseParser {
     /** What is told of an answer, in this order: head, any number of bodies, end. */
     interface Sink {
+        /** The daemon asks for the request's body. */
+        default void onContinue() {
+        }
+
         void onHead(int status);
 
         /** The buffer is valid during the call only. */
@@ -188,6 +192,9 @@ final class ResponseParser {
         if (status < 200) {
             // 100 Continue and its like announce the real answer
             state = State.STATUS;
+            if (status == 100) {
+                sink.onContinue();
+            }
             return;
         }
         sink.onHead(status);

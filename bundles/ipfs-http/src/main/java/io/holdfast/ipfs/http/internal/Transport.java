@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -36,6 +37,7 @@ final class Transport implements EventLoop.Served, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Transport.class);
     private static final long CONNECT_LIMIT = TimeUnit.SECONDS.toNanos(5);
     private static final long IDLE_LIMIT = TimeUnit.SECONDS.toNanos(60);
+    private static final long PROBE_INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
     private final Endpoint endpoint;
     private final Authorization authorization;
@@ -48,6 +50,8 @@ final class Transport implements EventLoop.Served, AutoCloseable {
     private final Set<Connection> active = new LinkedHashSet<>();
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(64 * 1024);
     private long sweptAt = System.nanoTime();
+    private boolean isInUse;
+    private Call probe;
 
     /**
      * Opens the transport, not yet a connection.
@@ -72,6 +76,11 @@ final class Transport implements EventLoop.Served, AutoCloseable {
     /** Whether nothing else is known than that the daemon can be reached. */
     boolean isReachable() {
         return availability.isReachable();
+    }
+
+    /** Tells a new listener that the daemon is up, if the others have been told. */
+    void repeatUp(EventListener late) {
+        availability.repeatUp(late);
     }
 
     void start() {
@@ -123,7 +132,7 @@ final class Transport implements EventLoop.Served, AutoCloseable {
 
     @Override
     public boolean isWatching() {
-        return !active.isEmpty() || !idle.isEmpty() || lanes.values().stream().anyMatch(lane -> !lane.waiting.isEmpty());
+        return isInUse;
     }
 
     private static ClusterException stopped() {
@@ -138,6 +147,7 @@ final class Transport implements EventLoop.Served, AutoCloseable {
         if (call.finished) {
             return;
         }
+        isInUse = true;
         call.since = System.nanoTime();
         ClusterException refusal = loop.isClosing() ? stopped() : availability.refuse(call.since);
         if (refusal != null) {
@@ -153,7 +163,7 @@ final class Transport implements EventLoop.Served, AutoCloseable {
 
     private void dispatch(Call call) {
         // a body that comes bit by bit could not be sent again if the daemon had just closed the kept connection
-        Connection kept = call.request.rest() == null ? idle.pollLast() : null;
+        Connection kept = call.request.rest() == null || call.request.awaitsContinue() ? idle.pollLast() : null;
         if (kept == null) {
             connect(call);
             return;
@@ -278,6 +288,11 @@ final class Transport implements EventLoop.Served, AutoCloseable {
         } else {
             c.close();
         }
+        if (call.hasProxyFailed()) {
+            availability.restarts().proxyFailed(System.nanoTime());
+        } else {
+            availability.restarts().answered(c.openedAt, c.sentAt);
+        }
         leave(call);
     }
 
@@ -317,6 +332,9 @@ final class Transport implements EventLoop.Served, AutoCloseable {
         Call call = c.call;
         boolean wasConnecting = c.connecting;
         boolean stale = c.used && !c.answered();
+        if (!wasConnecting) {
+            availability.restarts().connectionLost(System.nanoTime());
+        }
         if (call == null) {
             idle.remove(c);
         }
@@ -372,12 +390,27 @@ final class Transport implements EventLoop.Served, AutoCloseable {
         sweptAt = now;
         sweepActive(now);
         lanes.values().forEach(lane -> sweepWaiting(lane, now));
-        for (Iterator<Connection> i = idle.iterator(); i.hasNext();) {
+        availability.tick(now);
+        probeIfNeeded(now);
+        // the last connection stays, because its end shows a restart of the daemon
+        for (Iterator<Connection> i = idle.iterator(); i.hasNext() && idle.size() > 1;) {
             Connection c = i.next();
             if (now - c.since > IDLE_LIMIT) {
                 i.remove();
                 c.close();
             }
+        }
+    }
+
+    /** Asks the daemon something if a restart or a return could go unnoticed otherwise. */
+    private void probeIfNeeded(long now) {
+        if (!isInUse || probe != null && (!probe.finished || now - probe.since < PROBE_INTERVAL)) {
+            return;
+        }
+        boolean isUnwatched = idle.isEmpty() && active.stream().allMatch(Connection::isPaused);
+        if (isUnwatched || availability.needsAnswer()) {
+            probe = new Call(Call.Request.of("repo/version", Duration.ofNanos(IDLE_LIMIT)), Call.Receiver.NONE);
+            begin(probe);
         }
     }
 

@@ -8,9 +8,10 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The threads on which callers are told of outcomes, the one on which names are looked up, and one that keeps times. They end when idle. */
+/** The threads for callbacks, DAG walks, name lookups and timers. They end when idle. */
 final class Workers implements AutoCloseable {
     private final ThreadPoolExecutor callbacks = pool("holdfast-ipfs-http-callback", 2);
+    private final ThreadPoolExecutor walks = pool("holdfast-ipfs-http-walk", 2);
     private final ThreadPoolExecutor lookups = pool("holdfast-ipfs-http-lookup", 1);
 
     private final ScheduledThreadPoolExecutor timer = timer("holdfast-ipfs-http-supply");
@@ -28,6 +29,7 @@ final class Workers implements AutoCloseable {
         ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, named(name));
         timer.setKeepAliveTime(10, TimeUnit.SECONDS);
         timer.allowCoreThreadTimeOut(true);
+        timer.setRemoveOnCancelPolicy(true);
         return timer;
     }
 
@@ -47,6 +49,11 @@ final class Workers implements AutoCloseable {
         return lookups;
     }
 
+    /** For the walks that hash whole DAGs. */
+    Executor walks() {
+        return walks;
+    }
+
     /** One thread. */
     ScheduledExecutorService timer() {
         return timer;
@@ -57,6 +64,7 @@ final class Workers implements AutoCloseable {
         timer.shutdownNow();
         callbacks.shutdown();
         lookups.shutdownNow();
+        walks.shutdown();
         try {
             callbacks.awaitTermination(500, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {

@@ -10,6 +10,7 @@ import io.holdfast.model.ClusterException;
 import io.holdfast.testkit.ipfs.DagPb;
 import io.holdfast.testkit.ipfs.FakeIpfsDaemon;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,11 +25,13 @@ class BlockWriterTest {
     private final List<DagPb.Block> leaves = IntStream.range(0, 300).mapToObj(i -> DagPb.leaf("leaf " + i)).toList();
     private FakeIpfsDaemon daemon;
     private HttpIpfsConnector connector;
+    private BlockWriter writer;
 
     @BeforeEach
     void open() {
         daemon = FakeIpfsDaemon.start();
         connector = Connectors.to(daemon.multiaddress());
+        writer = new BlockWriter(connector::putAlone, connector::call, Duration.ofMinutes(1));
     }
 
     @AfterEach
@@ -38,7 +41,7 @@ class BlockWriterTest {
     }
 
     private CompletableFuture<Void> put(Cid cid, byte[] data) {
-        return connector.putBlock(cid, ByteBuffer.wrap(data));
+        return writer.put(cid, ByteBuffer.wrap(data));
     }
 
     /** Puts all leaves and what is done meanwhile while the daemon is busy with the first two. */

@@ -18,14 +18,29 @@ final class Connectors {
         return started(settings(node, Duration.ofMinutes(5)));
     }
 
+    /** A connector whose uploads wait this long for their pin. */
+    static HttpIpfsConnector lingering(String node, Duration linger) {
+        return started(new HttpIpfsConnector(settings(node, Duration.ofMinutes(5)), null, false, linger));
+    }
+
+    /** A connector whose uploads delay a garbage collection only briefly. */
+    static HttpIpfsConnector impatient(String node) {
+        KuboSettings settings = new KuboSettings(Endpoint.parse(node), Duration.ZERO, Duration.ofMinutes(5), Duration.ofMillis(200),
+                Duration.ofHours(3), Duration.ofHours(24), 0, false, Authorization.NONE);
+        return started(new HttpIpfsConnector(settings, null, false, Duration.ofMillis(40)));
+    }
+
     static KuboSettings settings(String node, Duration requestTimeout) {
         return new KuboSettings(Endpoint.parse(node), Duration.ZERO, requestTimeout, Duration.ofMinutes(2), Duration.ofHours(3),
                 Duration.ofHours(24), 0, false, Authorization.NONE);
     }
 
     static HttpIpfsConnector started(KuboSettings settings) {
+        return started(new HttpIpfsConnector(settings, null));
+    }
+
+    private static HttpIpfsConnector started(HttpIpfsConnector connector) {
         try {
-            HttpIpfsConnector connector = new HttpIpfsConnector(settings, null);
             connector.start();
             return connector;
         } catch (Exception e) {

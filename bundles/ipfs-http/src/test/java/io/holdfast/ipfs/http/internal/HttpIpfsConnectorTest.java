@@ -85,6 +85,7 @@ class HttpIpfsConnectorTest {
                 "pin/rm?arg=" + leaf,
                 "pin/ls?stream=true&arg=" + leaf + "&type=direct",
                 "pin/add?arg=" + leaf + "&recursive=false&progress=true",
+                "pin/ls?stream=true&arg=" + RootGuard.of(leaf).cid() + "&type=recursive",
                 "pin/ls?stream=true&arg=" + leaf + "&type=recursive",
                 "pin/add?arg=" + leaf + "&max-depth=2&recursive=true&progress=true");
     }

@@ -1,6 +1,8 @@
 package io.holdfast.ipfs.http.internal;
 
+import io.holdfast.model.Cid;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -94,6 +96,40 @@ final class Kubo implements AutoCloseable {
     /** Where its RPC listens. */
     String address() throws IOException {
         return Files.readString(repo.resolve("api")).strip();
+    }
+
+    /** Flips a bit in the last byte of this block's file. */
+    void alter(Cid cid) {
+        try {
+            byte[] bytes = Files.readAllBytes(fileOf(cid));
+            bytes[bytes.length - 1] ^= 1;
+            Files.write(fileOf(cid), bytes);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Deletes this block's file. */
+    void delete(Cid cid) {
+        try {
+            Files.delete(fileOf(cid));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Flatfs names a file by the base32 of its multihash, and its folder by the two characters before the last. */
+    private Path fileOf(Cid cid) {
+        StringBuilder bits = new StringBuilder();
+        for (byte b : cid.multihash().toBytes()) {
+            bits.append(Integer.toBinaryString(b & 0xff | 0x100).substring(1));
+        }
+        bits.append("0000");
+        StringBuilder key = new StringBuilder();
+        for (int at = 0; at + 5 <= bits.length(); at += 5) {
+            key.append("ABCDEFGHIJKLMNOPQRSTUVWXYZ234567".charAt(Integer.parseInt(bits, at, at + 5, 2)));
+        }
+        return repo.resolve("blocks").resolve(key.substring(key.length() - 3, key.length() - 1)).resolve(key + ".data");
     }
 
     /** Ends it as a crash would. */

@@ -16,6 +16,7 @@ import io.holdfast.model.PinOptions;
 import io.holdfast.spi.ipfs.BlockUpload;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.stream.Feeds;
+import io.holdfast.testkit.ipfs.BlockFaults;
 import io.holdfast.testkit.ipfs.DagPb;
 import io.holdfast.testkit.ipfs.IpfsConnectorContract;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +35,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -44,13 +47,14 @@ import org.junit.jupiter.api.io.TempDir;
 class KuboIT {
     @TempDir
     static Path folder;
+    private static final Members MEMBERS = new Members();
     private static Kubo kubo;
     private static HttpIpfsConnector connector;
 
     @BeforeAll
     static void open() throws Exception {
         kubo = Kubo.start(folder.resolve("offline"), true);
-        connector = Connectors.to(kubo.address());
+        connector = MEMBERS.serve(Connectors.lingering(kubo.address(), Duration.ofMillis(100)));
     }
 
     @AfterAll
@@ -80,9 +84,20 @@ class KuboIT {
 
     @Nested
     class Contract extends IpfsConnectorContract {
+        /** A damaged pin would stop the garbage collections of later tests. */
+        @AfterEach
+        void unpinAll() {
+            get(Feeds.toList(connector.pins(EnumSet.allOf(PinMode.class)))).forEach(pin -> get(connector.unpin(pin.cid())));
+        }
+
         @Override
         protected IpfsConnector connector() {
             return connector;
+        }
+
+        @Override
+        protected Optional<BlockFaults> faults() {
+            return Optional.of(MEMBERS.faults(kubo::alter, kubo::delete));
         }
     }
 
@@ -128,7 +143,7 @@ class KuboIT {
                         + "pin: block was not found locally (offline): ipld: could not find " + nowhere);
         Cid root = wide("both ways", 1);
         get(connector.pin(pin(root, PinMode.RECURSIVE), n -> { }));
-        assertThatThrownBy(() -> get(connector.pin(pin(root, PinMode.DIRECT), n -> { })))
+        assertThatThrownBy(() -> get(connector.addPin(pin(root, PinMode.DIRECT), n -> { })))
                 .hasMessageEndingWith("Message: pin: " + root + " already pinned recursively");
         assertThatThrownBy(() -> get(connector.resolve("/ipfs/" + root + "/none"))).isInstanceOf(ClusterException.Refused.class)
                 .hasMessageEndingWith("Message: no link named \"none\" under " + root);

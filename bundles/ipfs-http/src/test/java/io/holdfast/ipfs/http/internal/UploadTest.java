@@ -43,6 +43,11 @@ class UploadTest {
         return daemon.calls().stream().filter(c -> c.startsWith(path)).count();
     }
 
+    /** The imports that carry blocks. The others only delay garbage collection. */
+    private long imports() {
+        return daemon.calls().stream().filter(c -> c.startsWith("dag/import") && c.contains("pin-roots=false")).count();
+    }
+
     /** Puts these and the root, each from an array that is used for the next one when its block is taken. */
     private void upload(List<DagPb.Block> some) {
         try (BlockUpload upload = get(connector.upload())) {
@@ -63,10 +68,10 @@ class UploadTest {
         assertThat(leaves).allMatch(l -> daemon.repo().has(l.cid()));
         assertThat(daemon.repo().has(root.cid())).isTrue();
         // the first one asks whether that is allowed
-        assertThat(calls("dag/import")).isEqualTo(2);
+        assertThat(imports()).isEqualTo(2);
         assertThat(calls("block/put")).isEqualTo(1);
         upload(leaves);
-        assertThat(calls("dag/import")).isEqualTo(3);
+        assertThat(imports()).isEqualTo(3);
     }
 
     @Test
@@ -111,7 +116,7 @@ class UploadTest {
             for (int i = 0; i < 50; i++) {
                 puts.add(upload.put(Cid.ofRaw(much), ByteBuffer.wrap(much)));
             }
-            eventually(() -> calls("dag/import") == 2);
+            eventually(() -> imports() == 2);
             daemon.stop();
             stopped.complete(null);
             assertThatThrownBy(() -> puts.forEach(Connectors::get)).isInstanceOf(ClusterException.NotReady.class);
@@ -122,12 +127,20 @@ class UploadTest {
     @Test
     void anUploadThatIsGivenUpEndsItsCall() {
         BlockUpload upload = get(connector.upload());
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        daemon.interrupt("dag/import", c -> {
+            try {
+                c.hang();
+            } finally {
+                ended.complete(null);
+            }
+        });
         for (DagPb.Block b : leaves) {
             get(upload.put(b.cid(), ByteBuffer.wrap(b.data())));
         }
-        eventually(() -> daemon.open() == 2);
+        assertThat(ended).isNotDone();
         upload.close();
-        eventually(() -> daemon.open() == 1);
+        get(ended);
         assertThat(daemon.repo().has(leaves.get(0).cid())).isFalse();
     }
 }

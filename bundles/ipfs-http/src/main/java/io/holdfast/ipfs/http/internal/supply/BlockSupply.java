@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -62,6 +63,11 @@ public final class BlockSupply {
         if (exchange == removed) {
             exchange = null;
         }
+    }
+
+    /** The present source of blocks. */
+    public Optional<BlockExchange> exchange() {
+        return Optional.ofNullable(exchange);
     }
 
     /**

@@ -22,6 +22,7 @@ public final class RunningPin {
     private volatile Instant helpAt;
     private long pinned;
     private long walked;
+    private long again;
     private long given;
 
     RunningPin(Pin pin, Clock clock, LongConsumer progress) {
@@ -41,15 +42,21 @@ public final class RunningPin {
         helpAt = later.isAfter(helpAt) ? later : helpAt;
         synchronized (this) {
             pinned = blocks;
-            progress.accept(pinned + walked);
+            progress.accept(pinned + walked + again);
         }
+    }
+
+    /** A second call, made after the daemon was given all blocks, has pinned so many of them. */
+    public synchronized void pinnedAgain(long blocks) {
+        again = blocks;
+        progress.accept(pinned + walked + again);
     }
 
     /** A walk has come to so many blocks. Only what no walk before has come to is progress, else a pin without hope would never end. */
     synchronized void walked(long blocks) {
         if (blocks > walked) {
             walked = blocks;
-            progress.accept(pinned + walked);
+            progress.accept(pinned + walked + again);
         }
     }
 
