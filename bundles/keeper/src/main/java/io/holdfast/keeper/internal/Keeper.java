@@ -33,10 +33,12 @@ import io.holdfast.model.PinType;
 import io.holdfast.spi.copy.ConnectorGuard;
 import io.holdfast.spi.copy.CopyKeeper;
 import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.GuardedConnector;
 import io.holdfast.spi.copy.KeeperStatus;
 import io.holdfast.spi.event.Event;
 import io.holdfast.spi.event.EventKind;
 import io.holdfast.spi.event.EventListener;
+import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.metric.MetricSink;
 import io.holdfast.spi.metric.MetricSource;
 import io.holdfast.spi.part.Parts;
@@ -74,6 +76,7 @@ public final class Keeper implements CopyKeeper, RpcEndpoint, EventListener, Met
     private final Verifier verifier;
     private final ReleaseQueue queue;
     private final ConnectorGate gate;
+    private final AddProtection adds;
     private final HandOver handOver;
     private final DaemonRecheck recheck;
     private final KeeperReports reports;
@@ -107,18 +110,19 @@ public final class Keeper implements CopyKeeper, RpcEndpoint, EventListener, Met
         gate = new ConnectorGate(context, policy, queue, verifier);
         handOver = new HandOver(context, policy, queue, catchUp);
         recheck = new DaemonRecheck(context);
-        AddProtection adds = new AddProtection(context, policy, queue, verifier);
+        adds = new AddProtection(context, policy, queue, verifier);
         Scrubber scrubber = new Scrubber(context, verifier, queue::keep, setup.config());
         reports = new KeeperReports(context, scrubber, handOver);
         everySecond = List.of(() -> store.maintain(setup.hasRoom()), this::catchUp, queue::tick, adds::tick, scrubber::tick, recheck::tick,
                 new RepairRetries(context, damages)::tick, () -> context.activity().endDoubts().forEach(damages::tellTracker));
-        servePeers(new CopyConfirmer(context, policy, verifier), adds);
+        servePeers(new CopyConfirmer(context, policy, verifier));
         serveOperators(scrubber, new ForcedReleases(context, attempts));
     }
 
-    private void servePeers(CopyConfirmer confirmer, AddProtection adds) {
+    private void servePeers(CopyConfirmer confirmer) {
         rpc.serve(KeeperMethods.CONFIRM, confirmer::confirm);
-        rpc.serve(KeeperMethods.PROTECT, request -> adds.protect(request.pin(), request.add()));
+        rpc.serve(KeeperMethods.PROTECT, request -> context.peer()
+                .daemon(daemon -> loop.call(() -> adds.protect(daemon, request.pin(), request.add()))));
         rpc.serve(KeeperMethods.SETTLE, request -> done(() -> adds.settle(request.cid(), request.add(), request.position())));
     }
 
@@ -249,6 +253,11 @@ public final class Keeper implements CopyKeeper, RpcEndpoint, EventListener, Met
     public CompletionStage<Boolean> protect(PeerId peer, Pin pin, long add) {
         return rpc.call(peer, KeeperMethods.PROTECT, new KeeperMethods.Protect(LocalPeer.slim(pin), add), KeeperRpc.LONG_CALL,
                 () -> completedFuture(false));
+    }
+
+    @Override
+    public CompletionStage<Boolean> protectHere(IpfsConnector daemon, Pin pin, long add) {
+        return loop.call(() -> adds.protect(GuardedConnector.unguarded(daemon), pin, add));
     }
 
     @Override

@@ -73,6 +73,15 @@ class AddProtectionTest {
     }
 
     @Test
+    void aPositionOfAnotherPinsetDoesNotKeepTheCopyForEver() {
+        holder.put(X);
+        protect(1).join();
+        settle(1, 1_000_000);
+        cluster.pass(Duration.ofMinutes(2));
+        assertThat(holder.holds(X)).isFalse();
+    }
+
+    @Test
     void failsWithoutTheBlocksOrWithoutItsRecordOrOnALeavingPeer() {
         assertThatThrownBy(protect(1)::join).hasMessageContaining(cid(X).toString());
         holder.put(X);

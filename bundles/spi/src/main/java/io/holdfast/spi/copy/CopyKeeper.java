@@ -3,6 +3,7 @@ package io.holdfast.spi.copy;
 import io.holdfast.model.Cid;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
+import io.holdfast.spi.ipfs.IpfsConnector;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -65,6 +66,9 @@ public interface CopyKeeper {
      * @return true when the daemon holds the whole DAG durably, or false if the member is too old for this; fails if it lacks a block
      */
     CompletionStage<Boolean> protect(PeerId peer, Pin pin, long add);
+
+    /** As {@link #protect}, on the connector of this peer that has got the blocks. The caller holds it, so a swap waits for the add. */
+    CompletionStage<Boolean> protectHere(IpfsConnector daemon, Pin pin, long add);
 
     /**
      * Ends the protection of an add whose commit has a known outcome. From then on the pinset decides.

@@ -124,7 +124,7 @@ public final class OpenApiDocument {
 
     private static Stream<String> values(Answer answer, String type) {
         return switch (type) {
-            case LINES -> answer.body().lines();
+            case LINES -> answer.body().lines().filter(line -> !line.isEmpty());
             case "text/event-stream" -> answer.body().lines().filter(line -> line.startsWith("data: ")).map(line -> line.substring(6));
             default -> Stream.of(answer.body());
         };

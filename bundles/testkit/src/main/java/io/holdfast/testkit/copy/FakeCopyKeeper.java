@@ -106,6 +106,12 @@ public class FakeCopyKeeper implements CopyKeeper, ConnectorGuard {
     }
 
     @Override
+    public CompletionStage<Boolean> protectHere(IpfsConnector daemon, Pin pin, long add) {
+        calls.add("protect here " + pin.cid());
+        return completedFuture(true);
+    }
+
+    @Override
     public CompletionStage<Void> settle(PeerId peer, Cid cid, long add, long position) {
         calls.add("settle " + peer + " " + cid + " " + position);
         return completedFuture(null);

@@ -51,7 +51,7 @@ public interface BlockOutput extends AutoCloseable {
     List<PeerId> without();
 
     /** The peers whose daemons have all blocks, once {@link #finish} has completed. Empty if the output pins them itself. */
-    List<PeerId> holders();
+    List<FirstCopy.Holder> holders();
 
     /** Gives up what is not stored. Idempotent. */
     @Override

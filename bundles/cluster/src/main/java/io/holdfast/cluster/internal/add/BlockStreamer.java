@@ -164,8 +164,9 @@ public final class BlockStreamer implements BlockOutput {
     }
 
     @Override
-    public synchronized List<PeerId> holders() {
-        return List.copyOf(live.keySet());
+    public synchronized List<FirstCopy.Holder> holders() {
+        return live.entrySet().stream()
+                .map(to -> new FirstCopy.Holder(to.getKey(), to.getValue() instanceof LocalTarget own ? own.daemon() : null)).toList();
     }
 
     /** Throws the failure of this peer's daemon, if it has failed. */

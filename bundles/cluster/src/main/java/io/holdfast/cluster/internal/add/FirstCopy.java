@@ -14,6 +14,7 @@ import io.holdfast.model.Times;
 import io.holdfast.model.TrackerStatus;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.copy.CopyKeeper;
+import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.part.Part;
 import io.holdfast.spi.part.Parts;
 import io.holdfast.spi.rpc.RpcMethods;
@@ -31,6 +32,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Commits the pin of added content only once a daemon holds all of it, durably and safe from garbage collection. The peers that got the
@@ -50,6 +52,18 @@ public final class FirstCopy {
     private final Part<State> state;
     private final Clock clock;
 
+    /**
+     * A peer whose daemon has stored all blocks.
+     *
+     * @param daemon the connector that has got them, if it is this peer's; otherwise null
+     */
+    public record Holder(PeerId peer, @Nullable IpfsConnector daemon) {
+
+        private CompletionStage<Boolean> protect(CopyKeeper keeper, Pin pin, long add) {
+            return daemon == null ? keeper.protect(peer, pin, add) : keeper.protectHere(daemon, pin, add);
+        }
+    }
+
     public FirstCopy(Parts parts, Peers peers, Clock clock) {
         this.peers = peers;
         this.keeper = parts.part(CopyKeeper.class);
@@ -66,12 +80,12 @@ public final class FirstCopy {
     /**
      * Has the holders pin the content, and commits as soon as the first one has it. Fails without a commit if none has.
      *
-     * @param holders the peers whose daemons have stored all blocks; not empty
+     * @param holders not empty
      */
-    <R> CompletionStage<R> commit(Pin pin, List<PeerId> holders, Supplier<CompletionStage<R>> commit) {
+    <R> CompletionStage<R> commit(Pin pin, List<Holder> holders, Supplier<CompletionStage<R>> commit) {
         long add = ThreadLocalRandom.current().nextLong();
         Map<PeerId, CompletableFuture<Boolean>> calls = new LinkedHashMap<>();
-        holders.forEach(peer -> calls.put(peer, keeper.call(k -> k.protect(peer, pin, add)).toCompletableFuture()));
+        holders.forEach(holder -> calls.put(holder.peer(), keeper.call(k -> holder.protect(k, pin, add)).toCompletableFuture()));
         CompletionStage<R> committed = first(calls).thenCompose(isProtected -> {
             if (isProtected) {
                 return inTime(pin.cid(), commit);

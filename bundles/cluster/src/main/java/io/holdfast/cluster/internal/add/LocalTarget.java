@@ -47,6 +47,11 @@ public final class LocalTarget implements BlockTarget {
         }
     }
 
+    /** The connector that gets the blocks. It is held until {@link #close}. */
+    IpfsConnector daemon() {
+        return daemon.service();
+    }
+
     @Override
     public CompletionStage<Void> put(Cid cid, byte[] data) {
         try {

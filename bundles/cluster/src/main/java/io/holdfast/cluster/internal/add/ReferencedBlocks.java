@@ -62,7 +62,7 @@ final class ReferencedBlocks implements BlockOutput {
     }
 
     @Override
-    public List<PeerId> holders() {
+    public List<FirstCopy.Holder> holders() {
         return blocks.holders();
     }
 

@@ -120,7 +120,7 @@ final class ShardedBlocks implements BlockOutput {
     }
 
     @Override
-    public List<PeerId> holders() {
+    public List<FirstCopy.Holder> holders() {
         return List.of();
     }
 
@@ -227,7 +227,7 @@ final class ShardedBlocks implements BlockOutput {
     }
 
     /** Protects the nodes of the index from this one on, and then pins the content. */
-    private CompletionStage<Void> pinIndex(int from, List<PeerId> holders, Cid root) {
+    private CompletionStage<Void> pinIndex(int from, List<FirstCopy.Holder> holders, Cid root) {
         return from == index.size() ? pins.complete(root, index)
                 : firstCopy.commit(FirstCopy.pin(index.get(from).cid(), PinType.CLUSTER_DAG, 0), holders,
                         () -> pinIndex(from + 1, holders, root));

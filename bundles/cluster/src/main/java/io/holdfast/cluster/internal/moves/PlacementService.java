@@ -200,19 +200,24 @@ public final class PlacementService implements Placement, Informer, PinsetListen
     public CompletionStage<Void> leave(PeerId peer) {
         Members members = allocations.members();
         PeerView view = members.get(peer);
-        if (members.all().size() == 1 || view == null || view.isAway()) {
+        if (members.all().size() == 1 || view == null) {
             return remove(peer);
         }
+        // also asked if it seems away: this peer may have started too recently to have heard it
         CompletionStage<Void> told = peer.equals(node.id()) ? departure.set(DrainFlag.LEAVING)
                 : peers.call(peer, RpcMethods.CLUSTER_DRAIN, DrainFlag.LEAVING);
-        return told.handle((v, e) -> e == null ? gone(peer) : afterRefusal(peer, Peers.failure(e))).thenCompose(Function.identity());
+        return told.handle((v, e) -> e == null ? gone(peer) : afterRefusal(view, Peers.failure(e))).thenCompose(Function.identity());
     }
 
-    /** A peer that has just died cannot hand anything over. Nor can one of a version without placement. */
-    private CompletionStage<Void> afterRefusal(PeerId peer, RpcException failure) {
-        boolean isTooOld = failure.reason() == RpcException.Reason.NOT_SUPPORTED && pins.read(PinPages.on(peer), null, 1).pins().isEmpty();
-        return isTooOld || failure.reason() == RpcException.Reason.UNREACHABLE ? remove(peer)
-                : CompletableFuture.failedFuture(failure.toClusterException());
+    /** A peer that is dead cannot hand anything over. Nor can one of a version without placement. */
+    private CompletionStage<Void> afterRefusal(PeerView view, RpcException failure) {
+        boolean goesAtOnce = switch (failure.reason()) {
+            case UNREACHABLE -> true;
+            case TIMED_OUT, BROKEN, NOT_AUTHORIZED -> view.isAway();
+            case NOT_SUPPORTED -> pins.read(PinPages.on(view.peer()), null, 1).pins().isEmpty();
+            case METHOD, VIOLATION, CANCELLED -> false;
+        };
+        return goesAtOnce ? remove(view.peer()) : CompletableFuture.failedFuture(failure.toClusterException());
     }
 
     @Override

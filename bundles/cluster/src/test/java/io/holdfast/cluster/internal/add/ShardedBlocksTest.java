@@ -35,8 +35,8 @@ class ShardedBlocksTest {
         }
 
         @Override
-        public List<PeerId> holders() {
-            return List.of(SELF);
+        public List<FirstCopy.Holder> holders() {
+            return List.of(new FirstCopy.Holder(SELF, null));
         }
 
         @Override

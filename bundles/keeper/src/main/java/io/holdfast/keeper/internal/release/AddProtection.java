@@ -14,6 +14,7 @@ import io.holdfast.model.ClusterException;
 import io.holdfast.model.GoDuration;
 import io.holdfast.model.Pin;
 import io.holdfast.spi.copy.CopyKeeper;
+import io.holdfast.spi.ipfs.IpfsConnector;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -74,14 +75,15 @@ public final class AddProtection {
     }
 
     /** As {@link CopyKeeper#protect}. */
-    public CompletionStage<Boolean> protect(Pin pin, long add) {
+    public CompletionStage<Boolean> protect(IpfsConnector daemon, Pin pin, long add) {
         Cid cid = pin.cid();
         if (policy.isLeaving()) {
             throw new ClusterException.NotReady("this peer is leaving the cluster, and takes no new content", RETRY_AFTER);
         }
         shield(cid, add);
         CompletableFuture<Void> unpin = context.activity().claim(cid);
-        CompletionStage<Boolean> done = (unpin == null ? pin(pin, add) : unpin.thenComposeAsync(ended -> pin(pin, add), loop))
+        CompletionStage<Boolean> done = (unpin == null ? pin(daemon, pin, add)
+                : unpin.thenComposeAsync(ended -> pin(daemon, pin, add), loop))
                 .thenRunAsync(() -> shield(cid, add), loop)
                 // a task of its own, so that adds which end together share one sync
                 .thenRunAsync(context.store()::sync, loop).thenApply(synced -> true);
@@ -93,13 +95,13 @@ public final class AddProtection {
         return done;
     }
 
-    private CompletionStage<Void> pin(Pin pin, long add) {
+    private CompletionStage<Void> pin(IpfsConnector daemon, Pin pin, long add) {
         Cid cid = pin.cid();
         if (context.activity().mayBeUnpinned(cid)) {
             return failedFuture(new ClusterException.NotReady(
                     "an unpin of " + cid + " has failed, and the daemon may still carry it out: try again in 2 minutes", RETRY_AFTER));
         }
-        return context.peer().longCall(daemon -> Steps.run(steps -> loop.call(() -> {
+        return Steps.run(steps -> {
             RunningPin call = new RunningPin(cid, add, steps, daemon.pinTimeout());
             running.add(call);
             return steps.step(() -> daemon.pinStored(pin, call::progress))
@@ -107,7 +109,7 @@ public final class AddProtection {
                             ? steps.step(() -> verifier.requireWhole(daemon, pin, call::progress))
                             : completedFuture(null))
                     .whenComplete((done, e) -> loop.run(() -> running.remove(call)));
-        })));
+        });
     }
 
     /** Protects the copy from now on. */

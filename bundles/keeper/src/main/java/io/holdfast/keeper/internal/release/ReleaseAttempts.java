@@ -35,6 +35,8 @@ public final class ReleaseAttempts {
     private static final long MAX_PAUSE = Duration.ofMinutes(10).toMillis();
     /** Even a known end of a wait is checked again after this time, because the settings can change. */
     private static final long MAX_WAIT = Duration.ofHours(1).toMillis();
+    /** If the State lacks a commit for longer, the keeper asks the consensus whether it will ever come. */
+    private static final long MAX_LAG = Duration.ofMinutes(1).toMillis();
     private static final int MAX_DETAIL = 1000;
 
     private final LocalPeer peer;
@@ -101,10 +103,15 @@ public final class ReleaseAttempts {
                 return prove(prove);
             }
             if (verdict instanceof Verdict.Wait wait) {
-                return kept.adds().values().stream().anyMatch(end -> end <= loop.now()) ? endAbandonedAdds()
+                return wait.reason() == KeepReason.ADD && isOverdue() ? endAbandonedAdds()
                         : completedFuture(postpone(wait.reason(), wait.detail(), wait.until()));
             }
             return verdict instanceof Verdict.Needed ? completedFuture(save(null)) : unpin();
+        }
+
+        private boolean isOverdue() {
+            return kept.adds().isEmpty() ? kept.reason() == KeepReason.ADD && loop.now() - kept.since() > MAX_LAG
+                    : kept.adds().values().stream().anyMatch(end -> end <= loop.now());
         }
 
         /** The peer that added the content has not reported back. If it has committed a pin, the consensus has that by now. */
@@ -115,6 +122,7 @@ public final class ReleaseAttempts {
                 if (e == null) {
                     long position = peer.position();
                     abandoned.forEach(add -> kept = kept.settled(add, position));
+                    kept = kept.caughtUpAt(position);
                 }
                 return postpone(KeepReason.ADD, kept.detail(), loop.now() + MIN_PAUSE);
             }, loop);

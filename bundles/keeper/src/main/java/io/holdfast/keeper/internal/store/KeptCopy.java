@@ -59,6 +59,11 @@ public record KeptCopy(KeepReason reason, String detail, long since, long due, M
         return new KeptCopy(reason, detail, since, due, rest, Math.max(position, at), successor);
     }
 
+    /** The State has every change that was committed so far, and stands at this position. A later one is of another pinset. */
+    public KeptCopy caughtUpAt(long at) {
+        return new KeptCopy(reason, detail, since, due, adds, Math.min(position, at), successor);
+    }
+
     void write(MsgpackWriter out) {
         out.signed(reason.ordinal()).text(detail).signed(since).signed(due).signed(position).map(adds.size());
         new TreeMap<>(adds).forEach((add, until) -> out.signed(add).signed(until));
