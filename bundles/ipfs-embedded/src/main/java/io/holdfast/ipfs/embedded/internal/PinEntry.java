@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The value of a pin in the index: one byte for its kind, then its depth and extent. A pin of a single block has only the first byte, and
- * so has each pin of an older version.
+ * The value of a pin in the index: one byte for its kind, then its depth and extent. A direct pin, a pin of a raw block, and each pin
+ * of an older version have only the first byte.
  */
 @NullMarked
 record PinEntry(Kind kind, int depth, PinExtent extent) {

@@ -61,7 +61,6 @@ final class PinJob {
     private final AtomicInteger signals = new AtomicInteger();
     private final AtomicReference<@Nullable ClusterException> firstLoss = new AtomicReference<>();
     private PinExtent extent = PinExtent.EMPTY;
-    private boolean hasLinks;
     private long seen;
     private volatile long told;
 
@@ -153,7 +152,8 @@ final class PinJob {
     private void finish() {
         ClusterException loss = firstLoss.get();
         if (loss == null) {
-            pins.pin(root, PinEntry.of(maxDepth, hasLinks ? extent : PinExtent.UNKNOWN), result);
+            boolean needsExtent = maxDepth != 0 && root.codec() != Cid.RAW;
+            pins.pin(root, PinEntry.of(maxDepth, needsExtent ? extent : PinExtent.UNKNOWN), result);
         } else {
             result.completeExceptionally(loss);
         }
@@ -224,7 +224,6 @@ final class PinJob {
     }
 
     private void expand(Step step, byte[] bytes) {
-        hasLinks = true;
         try {
             walker.expand(step, ByteBuffer.wrap(bytes));
         } catch (MalformedBlockException e) {

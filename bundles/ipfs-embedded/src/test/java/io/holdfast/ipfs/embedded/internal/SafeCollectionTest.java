@@ -111,6 +111,15 @@ class SafeCollectionTest {
     }
 
     @Test
+    void removesGarbageWhileASmallFileIsLost() {
+        node.delete(node.add(Dags.file(3, 100, false)).root());
+        garbage.putInto(node.ipfs);
+        node.collect();
+
+        assertThat(node.unreadable(garbage)).hasSize(garbage.blocks().size());
+    }
+
+    @Test
     void aDamagedLeafHidesNoBlocks() {
         node.add(dag);
         node.alter(dag.blocks().keySet().iterator().next());
