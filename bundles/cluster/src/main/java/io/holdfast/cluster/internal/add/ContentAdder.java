@@ -19,6 +19,8 @@ import java.util.function.Supplier;
 
 /** Builds blocks from what is pushed in and hands them to those that put them into the daemons, a bounded number of bytes at a time. */
 public final class ContentAdder implements Adder {
+    /** Source: the Bitswap specification. */
+    private static final int MAX_BLOCK = 2 << 20;
     /** Blocks put at a time, before it is looked whether there is room for more. */
     private static final long STEP = 32;
 
@@ -65,6 +67,10 @@ public final class ContentAdder implements Adder {
     private final class Blocks implements BlockSink {
         @Override
         public void put(Cid cid, byte[] data) {
+            if (data.length > MAX_BLOCK) {
+                throw new IllegalArgumentException("block " + cid + " has " + data.length + " bytes: expected at most " + MAX_BLOCK
+                        + ", because peers cannot exchange a larger block");
+            }
             blocks.put(cid, data);
         }
 
