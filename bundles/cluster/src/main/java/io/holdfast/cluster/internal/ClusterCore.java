@@ -155,7 +155,7 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
         this.members = new MemberStatus(node.id(), peers, state, tracker, statuses, recovery, clock);
         this.lists = new MemberListing(node.id(), peers, clock);
         this.counts = new MemberCounts(node.id(), peers, state, tracker);
-        this.paths = new Paths(ipfs);
+        this.paths = new Paths(node.id(), parts, clock);
         Allocations allocations = new Allocations(node.id(), parts, new MemberCopies(node.id(), peers, tracker),
                 () -> this.config.trust(), () -> this.config.repinDelay());
         this.pinning = new Pinning(node.id(), consensus, state, allocations,

@@ -3,19 +3,26 @@ package io.holdfast.cluster.internal;
 import io.holdfast.cluster.internal.listing.CatFeed;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
+import io.holdfast.model.PeerId;
+import io.holdfast.spi.copy.CopyKeeper;
+import io.holdfast.spi.copy.DamageReporter;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.part.Part;
+import io.holdfast.spi.part.Parts;
 import io.holdfast.spi.stream.Feed;
 import java.nio.ByteBuffer;
+import java.time.Clock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** What is at the end of an IPFS path. */
 final class Paths {
     private final Part<IpfsConnector> ipfs;
+    private final DamageReporter damage;
 
-    Paths(Part<IpfsConnector> ipfs) {
-        this.ipfs = ipfs;
+    Paths(PeerId self, Parts parts, Clock clock) {
+        this.ipfs = parts.part(IpfsConnector.class);
+        this.damage = new DamageReporter(parts.part(CopyKeeper.class), self, clock);
     }
 
     /** The CID at the end; a CID alone, or right after {@code /ipfs/} or {@code /ipld/}, needs no daemon. */
@@ -47,6 +54,12 @@ final class Paths {
 
     /** The bytes of the file at the end of this path. */
     Feed<ByteBuffer> cat(String path) {
-        return new CatFeed(ipfs, resolve(path));
+        CompletionStage<Cid> file = resolve(path);
+        return new CatFeed(ipfs, file, () -> file.thenAccept(cid -> damage.report(rootOf(path, cid))));
+    }
+
+    /** The CID with which a valid path begins. An IPNS name has none, so the file stands in for it. */
+    private static Cid rootOf(String path, Cid file) {
+        return path.startsWith("/ipns/") ? file : Cid.parse(path.split("/")[path.startsWith("/") ? 2 : 0]);
     }
 }

@@ -381,6 +381,30 @@ class ClusterCoreTest {
         assertThatThrownBy(() -> add(params, o -> { }, car)).isInstanceOf(ClusterException.Invalid.class).hasMessageContaining("do not match");
     }
 
+    @Test
+    void aCatThatMissesABlockHasItsPinVerified() {
+        assertThatThrownBy(() -> get(Feeds.toList(core.cat("/ipfs/" + A)))).isInstanceOf(ClusterException.NotFound.class);
+        assertThat(keeper.calls()).containsExactly("verify " + TestNode.PEER + " " + A);
+    }
+
+    @Test
+    void aBlockThatPeersCannotExchangeIsRefused() {
+        AddParams d = AddParams.DEFAULT;
+        AddParams params = new AddParams(d.options(), "", d.chunker(), d.hash(), "car", 0, false, false, false, false, false, false, false);
+        assertThat(state.get(add(params, o -> { }, carOfZeros(2 << 20)))).isPresent();
+        assertThatThrownBy(() -> add(params, o -> { }, carOfZeros((2 << 20) + 1))).isInstanceOf(ClusterException.Invalid.class)
+                .hasMessageContaining("has 2097153 bytes: expected at most 2097152");
+    }
+
+    /** One raw block of 2 MiB or more, so the length of its section has four bytes. */
+    private static byte[] carOfZeros(int size) {
+        String cid = HexFormat.of().formatHex(Cid.ofRaw(new byte[size]).toBytes());
+        int section = cid.length() / 2 + size;
+        byte[] head = HexFormat.of().parseHex("3aa265726f6f747381d82a582500" + cid + "6776657273696f6e01"
+                + "%02x%02x%02x%02x".formatted(section & 0x7f | 0x80, section >> 7 & 0x7f | 0x80, section >> 14 & 0x7f | 0x80, section >> 21) + cid);
+        return ByteBuffer.allocate(head.length + size).put(head).array();
+    }
+
     private Cid add(AddParams params, Consumer<AddedOutput> output, byte[] content) {
         try (Adder adder = core.add(params, output)) {
             get(adder.file("f"));

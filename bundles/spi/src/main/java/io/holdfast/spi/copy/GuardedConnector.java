@@ -1,10 +1,12 @@
 package io.holdfast.spi.copy;
 
 import io.holdfast.model.Cid;
+import io.holdfast.model.ClusterException;
 import io.holdfast.model.IpfsId;
 import io.holdfast.model.IpfsPin;
 import io.holdfast.model.IpfsPinStatus;
 import io.holdfast.model.Multiaddr;
+import io.holdfast.model.Multihash;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinMode;
@@ -197,11 +199,31 @@ public final class GuardedConnector implements IpfsConnector, MetricSource {
 
     @Override
     public CompletableFuture<ByteBuffer> getBlock(Cid cid) {
-        return daemon.getBlock(cid);
+        return checked(cid, daemon.getBlock(cid));
     }
 
     @Override
     public CompletableFuture<ByteBuffer> getLocalBlock(Cid cid) {
-        return daemon.getLocalBlock(cid);
+        return checked(cid, daemon.getLocalBlock(cid));
+    }
+
+    @Override
+    public boolean checksBlocks() {
+        return true;
+    }
+
+    private CompletableFuture<ByteBuffer> checked(Cid cid, CompletableFuture<ByteBuffer> read) {
+        if (daemon.checksBlocks()) {
+            return read;
+        }
+        CompletableFuture<ByteBuffer> result = new CompletableFuture<>();
+        follow(read.thenApply(block -> {
+            if (cid.multihash().verify(block) == Multihash.Verdict.DIFFERS) {
+                throw new ClusterException.NotFound("block not found: " + cid + ": its bytes do not match its hash");
+            }
+            return block;
+        }), result);
+        result.whenComplete((block, e) -> read.cancel(true));
+        return result;
     }
 }

@@ -140,6 +140,14 @@ public interface IpfsConnector {
                 "nocopy: the IPFS node of this peer cannot refer to files: expected kubo with its filestore enabled"));
     }
 
+    /**
+     * Whether {@link #getBlock} and {@link #getLocalBlock} check each hash, and treat an altered block as missing. By default they do not,
+     * and the node checks the blocks before a reader gets them.
+     */
+    default boolean checksBlocks() {
+        return false;
+    }
+
     /** The bytes of this block. */
     CompletableFuture<ByteBuffer> getBlock(Cid cid);
 

@@ -155,6 +155,16 @@ public abstract class StoredCopyClauses {
     }
 
     @Test
+    void treatsAnAlteredBlockAsMissingIfItChecksBlocks() {
+        assumeTrue(connector().checksBlocks());
+        Tree tree = pinnedTree("reads an altered block");
+        tree.faults().alter(tree.leaf().cid());
+        assertThatThrownBy(() -> get(connector().getLocalBlock(tree.leaf().cid()))).isInstanceOf(ClusterException.NotFound.class);
+        tree.offer(tree.leaf());
+        assertThat(get(connector().getBlock(tree.leaf().cid()))).isEqualTo(ByteBuffer.wrap(tree.leaf().data()));
+    }
+
+    @Test
     void findsAMissingBlockAndDoesNotFetchIt() {
         Tree tree = pinnedTree("missing");
         tree.offer(tree.inner());

@@ -23,10 +23,18 @@ public final class CatFeed implements Feed<ByteBuffer> {
     private final CompletionStage<Cid> file;
     private final CompletionStage<FileReader> reader;
     private final Set<CompletableFuture<ByteBuffer>> underWay = ConcurrentHashMap.newKeySet();
+    private volatile boolean isClosed;
 
-    public CatFeed(Part<IpfsConnector> ipfs, CompletionStage<Cid> file) {
+    /** @param onMiss runs for each block that the daemon lacks, or has only damaged */
+    public CatFeed(Part<IpfsConnector> ipfs, CompletionStage<Cid> file, Runnable onMiss) {
         this.file = file;
-        BlockSource blocks = cid -> watched(ipfs.call(c -> c.getBlock(cid)).toCompletableFuture());
+        BlockSource blocks = cid -> watched(ipfs.call(c -> c.getLocalBlock(cid)).toCompletableFuture()).exceptionallyCompose(e -> {
+            if (!(ClusterException.of(e) instanceof ClusterException.NotFound)) {
+                return CompletableFuture.failedFuture(e);
+            }
+            onMiss.run();
+            return watched(ipfs.call(c -> c.getBlock(cid)).toCompletableFuture());
+        });
         reader = file.thenCompose(cid -> UnixFs.resolve(blocks, cid, ""))
                 .thenApply(node -> new FileReader(blocks, file(node), 0, Long.MAX_VALUE));
     }
@@ -34,6 +42,9 @@ public final class CatFeed implements Feed<ByteBuffer> {
     private CompletableFuture<ByteBuffer> watched(CompletableFuture<ByteBuffer> block) {
         underWay.add(block);
         block.whenComplete((bytes, e) -> underWay.remove(block));
+        if (isClosed) {
+            block.cancel(true);
+        }
         return block;
     }
 
@@ -61,6 +72,7 @@ public final class CatFeed implements Feed<ByteBuffer> {
     @Override
     public void close() {
         // whoever has left waits for nothing: the daemon may stop looking
+        isClosed = true;
         file.toCompletableFuture().cancel(true);
         reader.thenAccept(FileReader::close);
         underWay.forEach(block -> block.cancel(true));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.internal.listing.CatFeed;
 import io.holdfast.model.Cid;
+import io.holdfast.model.ClusterException;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.part.Part;
 import io.holdfast.spi.rpc.RpcEndpoint.UnaryHandler;
@@ -15,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** The daemon stops looking for a block when nobody waits for it any more. */
@@ -23,7 +25,8 @@ class AbandonedLookupTest {
 
     private final CompletableFuture<ByteBuffer> lookup = new CompletableFuture<>();
     private final IpfsConnector searching = (IpfsConnector) Proxy.newProxyInstance(IpfsConnector.class.getClassLoader(),
-            new Class<?>[] {IpfsConnector.class}, (proxy, method, args) -> method.getName().equals("getBlock") ? lookup : null);
+            new Class<?>[] {IpfsConnector.class}, (proxy, method, args) -> method.getName().equals("getBlock") ? lookup
+                    : CompletableFuture.failedFuture(new ClusterException.NotFound("not stored")));
     private final Part<IpfsConnector> ipfs = new TestParts().with(IpfsConnector.class, searching).part(IpfsConnector.class);
 
     @Test
@@ -39,9 +42,11 @@ class AbandonedLookupTest {
 
     @Test
     void endsWhenTheReaderOfAFileHasLeft() {
-        CatFeed file = new CatFeed(ipfs, CompletableFuture.completedFuture(CID));
+        AtomicInteger misses = new AtomicInteger();
+        CatFeed file = new CatFeed(ipfs, CompletableFuture.completedFuture(CID), misses::incrementAndGet);
         CompletionStage<List<ByteBuffer>> first = file.next(1);
         assertThat(lookup).isNotDone();
+        assertThat(misses).hasValue(1);
         file.close();
         assertThat(lookup).isCancelled();
         assertThat(first.toCompletableFuture()).isCompletedExceptionally();

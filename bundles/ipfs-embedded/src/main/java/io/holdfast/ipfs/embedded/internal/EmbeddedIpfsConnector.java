@@ -336,6 +336,11 @@ public final class EmbeddedIpfsConnector implements IpfsConnector, MetricSource 
     }
 
     @Override
+    public boolean checksBlocks() {
+        return true;
+    }
+
+    @Override
     public CompletableFuture<ByteBuffer> getBlock(Cid cid) {
         BlockExchange members = exchange;
         if (members == null || !BlockRules.canFetch(cid)) {

@@ -4,8 +4,12 @@ import io.holdfast.ipfs.embedded.internal.gateway.Gateway;
 import io.holdfast.ipfs.embedded.internal.gateway.GatewayContent;
 import io.holdfast.model.Cid;
 import io.holdfast.model.GoDuration;
+import io.holdfast.model.SteadyClock;
 import io.holdfast.spi.api.Api;
+import io.holdfast.spi.copy.CopyKeeper;
+import io.holdfast.spi.copy.DamageReporter;
 import io.holdfast.spi.ipfs.IpfsConnector;
+import io.holdfast.spi.node.Node;
 import io.holdfast.spi.part.Part;
 import io.holdfast.spi.part.Parts;
 import jakarta.servlet.http.HttpServletRequest;
@@ -33,8 +37,9 @@ public final class GatewayApi implements Api {
     }
 
     @Activate
-    public GatewayApi(@Reference Parts parts) {
+    public GatewayApi(@Reference Node node, @Reference Parts parts) {
         Part<IpfsConnector> ipfs = parts.part(IpfsConnector.class);
+        DamageReporter damage = new DamageReporter(parts.part(CopyKeeper.class), node.id(), new SteadyClock());
         gateway = new Gateway(new GatewayContent() {
             @Override
             public CompletionStage<ByteBuffer> get(Cid cid) {
@@ -44,6 +49,11 @@ public final class GatewayApi implements Api {
             @Override
             public CompletionStage<ByteBuffer> getLocal(Cid cid) {
                 return ipfs.call(connector -> connector.getLocalBlock(cid));
+            }
+
+            @Override
+            public void missed(Cid root) {
+                damage.report(root);
             }
         }, () -> timeout);
     }

@@ -3,9 +3,13 @@ package io.holdfast.ipfs.embedded.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.ipfs.embedded.internal.segment.BlockSegment;
 import io.holdfast.model.Cid;
 import io.holdfast.model.Multihash;
+import io.holdfast.spi.copy.CopyKeeper;
 import io.holdfast.spi.ipfs.IpfsConnector;
+import io.holdfast.testkit.copy.FakeCopyKeeper;
+import io.holdfast.testkit.exchange.FakeExchange;
 import io.holdfast.testkit.parts.TestParts;
 import io.holdfast.unixfs.CidForm;
 import io.holdfast.unixfs.DagShape;
@@ -59,6 +63,7 @@ class GatewayApiTest {
     private Server server;
     private String base;
     private Cid root;
+    private final FakeCopyKeeper keeper = new FakeCopyKeeper();
     private final HttpClient client = HttpClient.newHttpClient();
     private volatile CompletableFuture<Void> handled = new CompletableFuture<>();
 
@@ -66,7 +71,7 @@ class GatewayApiTest {
     void open() throws Exception {
         stores = new Stores(data);
         ipfs = stores.connector();
-        GatewayApi api = new GatewayApi(new TestParts().with(IpfsConnector.class, ipfs));
+        GatewayApi api = new GatewayApi(stores.node, new TestParts().with(IpfsConnector.class, ipfs).with(CopyKeeper.class, keeper));
         server = new Server();
         ServerConnector http = new ServerConnector(server);
         http.setHost("127.0.0.1");
@@ -151,6 +156,17 @@ class GatewayApiTest {
 
     private static String header(HttpResponse<?> response, String name) {
         return response.headers().firstValue(name).orElse(null);
+    }
+
+    @Test
+    void getsADamagedBlockFromAMemberAndHasItsPinVerified() throws Exception {
+        // in the first leaf of big.bin
+        DamageableNode.flip(BlockSegment.path(data.resolve("blocks/segments"), 1), 500, 1);
+        assertThat(get("/big.bin").statusCode()).isEqualTo(404);
+
+        ipfs.addExchange(new FakeExchange(cid -> CompletableFuture.completedFuture(ByteBuffer.wrap(BIG, 0, 100_000))));
+        assertThat(get("/big.bin").body()).isEqualTo(BIG);
+        assertThat(keeper.calls()).containsOnly("verify " + stores.node.id() + " " + root);
     }
 
     @Test

@@ -327,6 +327,11 @@ public final class HttpIpfsConnector implements IpfsConnector, MetricSource {
     }
 
     @Override
+    public boolean checksBlocks() {
+        return true;
+    }
+
+    @Override
     public CompletableFuture<ByteBuffer> getBlock(Cid cid) {
         return copies.getBlock(cid);
     }

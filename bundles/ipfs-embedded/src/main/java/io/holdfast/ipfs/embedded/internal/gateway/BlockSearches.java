@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
  * content that nobody has never delays local content. Cancelling a result ends its search. Thread-safe.
  */
 @NullMarked
-final class BlockSearches implements GatewayContent {
+final class BlockSearches {
     private final GatewayContent daemon;
     private final int maxSearches;
     private final Supplier<Duration> timeouts;
@@ -33,18 +33,20 @@ final class BlockSearches implements GatewayContent {
         this.places = new Semaphore(maxSearches);
     }
 
-    @Override
-    public CompletionStage<ByteBuffer> getLocal(Cid cid) {
+    CompletionStage<ByteBuffer> getLocal(Cid cid) {
         CompletableFuture<ByteBuffer> result = new CompletableFuture<>();
         return inTime(cid, result, cancelledWith(result, daemon.getLocal(cid)));
     }
 
-    @Override
-    public CompletionStage<ByteBuffer> get(Cid cid) {
+    /** Reads a block below this root, and reports the root if the daemon lacks the block. */
+    CompletionStage<ByteBuffer> get(Cid root, Cid cid, boolean maySearch) {
         CompletableFuture<ByteBuffer> result = new CompletableFuture<>();
         return inTime(cid, result, cancelledWith(result, daemon.getLocal(cid)).exceptionallyCompose(e -> {
             boolean isMissing = GatewayAnswer.cause(e) instanceof ClusterException.NotFound;
-            return isMissing ? search(cid, result) : CompletableFuture.failedFuture(e);
+            if (isMissing) {
+                daemon.missed(root);
+            }
+            return isMissing && maySearch ? search(cid, result) : CompletableFuture.failedFuture(e);
         }));
     }
 

@@ -41,7 +41,7 @@ public final class Gateway {
     private static final int MAX_READING_AHEAD = 8;
 
     private final Semaphore readAheadPermits = new Semaphore(MAX_READING_AHEAD);
-    private final GatewayContent content;
+    private final BlockSearches content;
 
     /** @param timeout for each block */
     public Gateway(GatewayContent content, Supplier<Duration> timeout) {
@@ -77,7 +77,8 @@ public final class Gateway {
     private CompletionStage<Void> download(HttpServletRequest http, GatewayAnswer answer, DownloadMemory memory) {
         GatewayRequest request = new GatewayRequest(http);
         memory.reserve();
-        ClientLookups lookups = ClientLookups.of(http, memory::allowsReadAhead, request.onlyIfCached() ? content::getLocal : content);
+        ClientLookups lookups = ClientLookups.of(http, memory::allowsReadAhead,
+                cid -> content.get(request.path().root(), cid, !request.onlyIfCached()));
         return serve(request, answer, lookups).whenComplete((sent, e) -> {
             lookups.cancelAll();
             memory.endReadAhead();

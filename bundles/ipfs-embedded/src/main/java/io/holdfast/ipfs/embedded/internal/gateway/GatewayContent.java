@@ -11,4 +11,7 @@ import org.jspecify.annotations.NullMarked;
 public interface GatewayContent extends BlockSource {
     /** As {@link #get}, but only what is held here: no other node is asked. */
     CompletionStage<ByteBuffer> getLocal(Cid cid);
+
+    /** Hears that a block of a request for this root is missing here, or damaged. Must not block. */
+    void missed(Cid root);
 }

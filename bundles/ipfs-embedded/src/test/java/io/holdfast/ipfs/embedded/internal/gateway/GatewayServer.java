@@ -68,6 +68,11 @@ final class GatewayServer implements AutoCloseable {
                 return block == null ? CompletableFuture.failedFuture(new ClusterException.NotFound("block not found: " + cid))
                         : CompletableFuture.completedFuture(ByteBuffer.wrap(block));
             }
+
+            @Override
+            public void missed(Cid root) {
+                // no keeper listens
+            }
         }, () -> Duration.ofMinutes(1));
         port.setHost("127.0.0.1");
         server.addConnector(port);
