@@ -89,7 +89,7 @@ final class AddBenchmark implements Benchmark {
     }
 
     /** The nanoseconds until the answer. */
-    private static long add(URI rest, Content content) throws IOException {
+    static long add(URI rest, Content content) throws IOException {
         String headers = "Content-Type: multipart/form-data; boundary=" + BOUNDARY + "\r\nContent-Length: "
                 + (HEAD.length() + content.size() + TAIL.length()) + "\r\n";
         Disk.settle();

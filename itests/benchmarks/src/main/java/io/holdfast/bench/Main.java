@@ -33,6 +33,7 @@ public final class Main {
         all.put("move", new MoveBenchmark());
         all.put("add", new AddBenchmark());
         all.put("files", new FilesBenchmark());
+        all.put("scrub", new ScrubBenchmark());
         all.put("swap", new SwapBenchmark());
         all.put("cluster", new ClusterBenchmark());
         all.put("recover", new RecoverBenchmark());
