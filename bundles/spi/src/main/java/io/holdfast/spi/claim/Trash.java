@@ -1,46 +1,75 @@
 package io.holdfast.spi.claim;
 
 import io.holdfast.model.Cid;
-import io.holdfast.model.ClusterException;
-import io.holdfast.model.PinProto;
+import io.holdfast.model.Pin;
+import io.holdfast.spi.request.PinRequest;
 import io.holdfast.spi.state.State;
-import io.holdfast.spi.store.OrderedStore.Snapshot;
-import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** Reads the pins that were removed from a State's pinset. Calls block for the disk. */
+/**
+ * Reads the pins that were removed from a State's pinset. Calls block for the disk, and throw
+ * {@link io.holdfast.model.ClusterException.Internal} if the store fails. A State without records has an empty trash.
+ */
 @NullMarked
 public final class Trash {
+    /** How long a removed pin can be restored, unless the trash is full earlier. */
+    public static final Duration KEPT = Duration.ofDays(7);
+
     private Trash() {}
 
-    /**
-     * The last removal of this CID. The CID may have been pinned again since.
-     *
-     * @return empty if the trash does not have it, or the State keeps no records
-     * @throws ClusterException.Internal if the store fails
-     */
-    public static Optional<RemovedPin> find(State state, Cid cid) {
-        Optional<Snapshot> opened = state.records();
-        if (opened.isEmpty()) {
-            return Optional.empty();
-        }
-        try (Snapshot records = opened.get()) {
-            byte[] key = ByteBuffer.allocate(2 + cid.size()).put((byte) 't').put((byte) 'c').put(cid.toBytes()).array();
-            return Optional.ofNullable(records.get(key)).map(Trash::decode);
-        } catch (IOException e) {
-            throw new ClusterException.Internal("reading the trash: " + e.getMessage(), e);
+    /** One stored removal. */
+    @SuppressWarnings("ArrayRecordComponent")
+    record Item(byte[] ticket, RemovedPin removed, Claims claims) {
+        static Item decode(byte[] value) {
+            FieldReader in = new FieldReader(value);
+            byte[] ticket = in.bytes();
+            Instant at = in.time();
+            Cid replacedBy = in.unlessAbsent(FieldReader::cid);
+            Pin pin = in.pin();
+            Claims claims = in.optional(Claims::read);
+            return new Item(ticket, new RemovedPin(pin, at, replacedBy), claims == null ? new Claims(pin, null) : claims);
         }
     }
 
-    private static RemovedPin decode(byte[] value) {
-        ByteBuffer in = ByteBuffer.wrap(value);
-        Instant removedAt = Instant.ofEpochMilli(in.getLong());
-        byte[] replacedBy = new byte[in.getInt()];
-        byte[] pin = new byte[in.get(replacedBy).remaining()];
-        in.get(pin);
-        return new RemovedPin(PinProto.decode(pin, null), removedAt, replacedBy.length == 0 ? null : Cid.ofBytes(replacedBy));
+    /** The last removal of this CID. The CID may have been pinned again since, and the removal may be older than {@link #KEPT}. */
+    public static Optional<RemovedPin> find(State state, Cid cid) {
+        return RecordView.read(state, records -> item(records, cid)).map(Item::removed);
+    }
+
+    /** The claims that the CID had before its last removal. */
+    public static Optional<Claims> claims(State state, Cid cid) {
+        return RecordView.read(state, records -> item(records, cid)).map(Item::claims);
+    }
+
+    /**
+     * The next requests that went with the CID's last removal, oldest first. Only an empty list is the end.
+     *
+     * @param after the last request of the previous call; null for the first
+     */
+    public static List<PinRequest> requests(State state, Cid cid, @Nullable PinRequest after, int max) {
+        return RecordView.read(state, records -> item(records, cid).map(Item::ticket)
+                .map(ticket -> records.page(ClaimKeys.removedRequests(ticket),
+                        after == null ? null : ClaimKeys.removedRequest(ticket, after), max))
+                .orElse(List.of())).stream().map(entry -> request(entry.value())).toList();
+    }
+
+    private static PinRequest request(byte[] value) {
+        FieldReader in = new FieldReader(value);
+        in.bytes();
+        return PinRequest.decode(in.bytes());
+    }
+
+    /** Whether a {@link ClaimChange.Trim} with this time would delete something. */
+    public static boolean hasAged(State state, Instant now) {
+        return RecordView.read(state, records -> TrashWriter.hasAged(records, now));
+    }
+
+    private static Optional<Item> item(RecordView records, Cid cid) {
+        return Optional.ofNullable(records.get(ClaimKeys.removal(cid))).map(Item::decode);
     }
 }

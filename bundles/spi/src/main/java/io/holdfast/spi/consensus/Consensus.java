@@ -4,6 +4,7 @@ import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
+import io.holdfast.spi.claim.ClaimChange;
 import io.holdfast.spi.request.RequestChange;
 import java.util.Collection;
 import java.util.Optional;
@@ -41,6 +42,22 @@ public interface Consensus extends Peered {
      */
     default CompletionStage<Void> request(RequestChange change) {
         return CompletableFuture.failedFuture(new ClusterException.Refused("this consensus keeps no pin requests"));
+    }
+
+    /**
+     * Whether {@link #claim} may be called: every member can apply such changes. Otherwise the node uses {@link #pin}, {@link #unpin} and
+     * {@link #request}, and has no claims and no trash. Must not block. By default false.
+     */
+    default boolean keepsClaims() {
+        return false;
+    }
+
+    /**
+     * Has every member pass this change to its {@link PinsetWriter}. Completes as {@link #pin} does, also if it changed nothing: the State
+     * tells which. By default {@code Refused}.
+     */
+    default CompletionStage<Void> claim(ClaimChange change) {
+        return CompletableFuture.failedFuture(new ClusterException.Refused("this consensus keeps no claims"));
     }
 
     /**

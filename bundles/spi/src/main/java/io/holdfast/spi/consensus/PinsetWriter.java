@@ -3,6 +3,9 @@ package io.holdfast.spi.consensus;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.Pin;
+import io.holdfast.model.PinProto;
+import io.holdfast.spi.claim.ClaimChange;
+import io.holdfast.spi.claim.ClaimEdit;
 import io.holdfast.spi.request.PinRequests;
 import io.holdfast.spi.request.RequestChange;
 import io.holdfast.spi.request.RequestEdit;
@@ -42,6 +45,8 @@ public final class PinsetWriter implements AutoCloseable {
     /** The requests as the State has them; null = not looked at since the last write. */
     private @Nullable PinRequests requests;
     private boolean hasRequests;
+    /** Null until the first change of claims since the last write. */
+    private @Nullable ClaimEdit claims;
 
     /** @param told is given the changes of the pinset after each write that has some */
     public PinsetWriter(State state, Consumer<List<PinChange>> told) {
@@ -81,6 +86,31 @@ public final class PinsetWriter implements AutoCloseable {
         position = at;
     }
 
+    /** Changes claims. @throws ClusterException.NotReady for a change of requests, if the State keeps none */
+    public void add(ClaimChange change, long at) {
+        if (!records.isEmpty()) {
+            write(false);
+        }
+        closeRequests();
+        ClaimEdit edit = claims == null ? new ClaimEdit(state, this::storedPin, this::putDerived) : claims;
+        claims = edit;
+        edit.apply(change, at);
+        position = at;
+        if (movedBytes + edit.pendingBytes() > MAX_MOVED_BYTES) {
+            write(false);
+        }
+    }
+
+    /** The pin as the State would return it, so that a result does not depend on where a batch ends. */
+    private Optional<Pin> storedPin(Cid cid) {
+        return latest.containsKey(cid) ? pin(cid).map(pin -> PinProto.decode(PinProto.encode(pin), cid)) : pin(cid);
+    }
+
+    private void putDerived(PinChange change) {
+        put(change);
+        movedBytes += HeapSize.of(change.pin());
+    }
+
     private static ClusterException keepsNone() {
         return new ClusterException.NotReady("the state that serves keeps no pin requests", RETRY_AFTER);
     }
@@ -94,7 +124,7 @@ public final class PinsetWriter implements AutoCloseable {
 
     /** Those that there are after all changes so far. */
     private Optional<PinRequests> requests() {
-        if (!records.isEmpty()) {
+        if (!records.isEmpty() || claims != null) {
             write(false);
         }
         if (requests == null) {
@@ -122,6 +152,10 @@ public final class PinsetWriter implements AutoCloseable {
 
     private void write(boolean sync) {
         close();
+        if (claims != null) {
+            claims.drainTo(records);
+            claims = null;
+        }
         List<PinChange> changes = pins;
         state.apply(changes, records, position, sync);
         pins = new ArrayList<>();
@@ -136,6 +170,13 @@ public final class PinsetWriter implements AutoCloseable {
     /** What has not been written is forgotten. */
     @Override
     public void close() {
+        closeRequests();
+        if (claims != null) {
+            claims.close();
+        }
+    }
+
+    private void closeRequests() {
         if (requests != null) {
             requests.close();
             requests = null;

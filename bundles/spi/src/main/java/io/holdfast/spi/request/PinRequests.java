@@ -26,6 +26,11 @@ public final class PinRequests implements AutoCloseable {
         return state.records().map(PinRequests::new);
     }
 
+    /** Those among these records. Closing the result closes the records. */
+    public static PinRequests in(Snapshot records) {
+        return new PinRequests(records);
+    }
+
     Snapshot records() {
         return records;
     }
