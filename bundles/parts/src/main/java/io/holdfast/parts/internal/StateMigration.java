@@ -2,6 +2,7 @@ package io.holdfast.parts.internal;
 
 import io.holdfast.model.Cid;
 import io.holdfast.model.Pin;
+import io.holdfast.spi.claim.Claims;
 import io.holdfast.spi.state.PinChange;
 import io.holdfast.spi.state.State;
 import io.holdfast.spi.store.WriteBatch;
@@ -31,6 +32,7 @@ final class StateMigration {
     private int chunks;
     private boolean everything;
     private boolean again;
+    private boolean takesRecords;
     private RuntimeException failure;
 
     /**
@@ -88,6 +90,7 @@ final class StateMigration {
                 cursor = null;
                 records = new RecordCopy(CHUNK);
                 to.clear();
+                takesRecords = Claims.areKept(to);
             }
             List<PinChange> pins = everything ? List.of() : nextPins();
             everything = pins.isEmpty();
@@ -96,11 +99,21 @@ final class StateMigration {
                 return false;
             }
             // synced now and then, so that not all of it is left to the moment when it counts and writers wait
-            to.apply(pins, some, from.position(), ++chunks % SYNC_EVERY == 0);
+            to.apply(pins, accepted(some), from.position(), ++chunks % SYNC_EVERY == 0);
             return true;
         } finally {
             front.writing.unlock();
         }
+    }
+
+    /** A State without records gets neither claims nor trash. It refuses other records, which ends the migration. */
+    private WriteBatch accepted(WriteBatch changes) {
+        if (takesRecords) {
+            return changes;
+        }
+        WriteBatch needed = new WriteBatch();
+        changes.changes().stream().filter(change -> !Claims.isOptionalRecord(change.key())).forEach(needed.changes()::add);
+        return needed;
     }
 
     private List<PinChange> nextPins() {
@@ -123,7 +136,7 @@ final class StateMigration {
         }
         try {
             to.apply(changes.stream().filter(c -> everything || cursor != null && c.cid().compareTo(cursor) <= 0).toList(),
-                    records.behind(changedRecords), position, false);
+                    accepted(records.behind(changedRecords)), position, false);
         } catch (RuntimeException e) {
             failure = e;
         }

@@ -103,7 +103,12 @@ public final class PinsetWriter implements AutoCloseable {
 
     /** The pin as the State would return it, so that a result does not depend on where a batch ends. */
     private Optional<Pin> storedPin(Cid cid) {
-        return latest.containsKey(cid) ? pin(cid).map(pin -> PinProto.decode(PinProto.encode(pin), cid)) : pin(cid);
+        try {
+            return latest.containsKey(cid) ? pin(cid).map(pin -> PinProto.decode(PinProto.encode(pin), cid)) : pin(cid);
+        } catch (IllegalArgumentException e) {
+            // one unreadable pin must not stop the log, and pinning the CID again repairs it
+            return Optional.empty();
+        }
     }
 
     private void putDerived(PinChange change) {

@@ -4,6 +4,7 @@ import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
+import io.holdfast.spi.claim.ClaimChange;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.consensus.PinsetListener;
 import io.holdfast.spi.node.Node;
@@ -92,6 +93,16 @@ public final class LocalConsensus implements Consensus {
 
     @Override
     public CompletionStage<Void> request(RequestChange change) {
+        return submit((writer, position) -> writer.add(change, position));
+    }
+
+    @Override
+    public boolean keepsClaims() {
+        return true;
+    }
+
+    @Override
+    public CompletionStage<Void> claim(ClaimChange change) {
         return submit((writer, position) -> writer.add(change, position));
     }
 

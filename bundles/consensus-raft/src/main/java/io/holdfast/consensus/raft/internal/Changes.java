@@ -2,6 +2,7 @@ package io.holdfast.consensus.raft.internal;
 
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
+import io.holdfast.spi.claim.ClaimChange;
 import io.holdfast.spi.consensus.Reallocation;
 import io.holdfast.spi.request.RequestChange;
 import io.holdfast.spi.state.PinChange;
@@ -94,11 +95,11 @@ final class Changes {
 
     /** @param change null = none: done when all that was agreed on before has been applied here */
     CompletionStage<Void> submit(PinChange change) {
-        if (change != null && change.cid().size() > Command.MAX_CID_BYTES) {
-            return CompletableFuture.failedFuture(new ClusterException.Invalid(
-                    "cid: found " + change.cid().size() + " bytes, expected at most " + Command.MAX_CID_BYTES));
-        }
         return change == null ? submit(null, Command.nothing()) : submit(change.cid(), Command.encode(change));
+    }
+
+    CompletionStage<Void> claim(ClaimChange change) {
+        return submit(ClaimCommand.overwritten(change), ClaimCommand.encode(change));
     }
 
     /** One that depends on what is there, so that it undoes no later change. */
@@ -112,6 +113,10 @@ final class Changes {
     }
 
     private CompletionStage<Void> submit(Cid cid, byte[] command) {
+        if (cid != null && cid.size() > Command.MAX_CID_BYTES) {
+            return CompletableFuture.failedFuture(new ClusterException.Invalid(
+                    "cid: found " + cid.size() + " bytes, expected at most " + Command.MAX_CID_BYTES));
+        }
         if (inFlight.incrementAndGet() > most) {
             inFlight.decrementAndGet();
             return CompletableFuture.failedFuture(new ClusterException.NotReady("too many changes in flight: " + most, RETRY_AFTER));

@@ -12,7 +12,7 @@ import java.util.Arrays;
  * A change of the pinset as an entry of the log: {@code kind 1 · length of the CID 2 · CID · pin (protobuf of IPFS Cluster)}. It says what
  * is to be, not what is to be done to what is there; so applying it twice in a row is the same as applying it once. One that changes nothing
  * is its kind alone. Any that changes something may stand behind a number: {@code kind 1 · writer 8 · count 8 · command}. A
- * {@link MoveCommand} and a {@link RequestCommand} depend on what is there.
+ * {@link MoveCommand}, a {@link RequestCommand} and a {@link ClaimCommand} depend on what is there.
  */
 final class Command {
     private static final byte PUT = 1;
@@ -76,6 +76,7 @@ final class Command {
             switch (kind(bytes, offset, length)) {
                 case MoveCommand.KIND -> writer.add(MoveCommand.decode(bytes, offset + head, length - head), position);
                 case RequestCommand.KIND -> writer.add(RequestCommand.decode(bytes, offset + head, length - head), position);
+                case ClaimCommand.KIND -> writer.add(ClaimCommand.decode(bytes, offset + head, length - head), position);
                 default -> writer.add(change(bytes, offset + head, length - head), position);
             }
         } catch (IllegalArgumentException e) {

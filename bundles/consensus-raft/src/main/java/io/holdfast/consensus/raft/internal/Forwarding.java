@@ -46,8 +46,10 @@ final class Forwarding implements Route, Receiver {
     private static final byte NUMBERS = 1;
     /** Numbers, and moves. */
     private static final byte MOVES = 2;
-    /** What this version knows: these, and requests for pins. */
+    /** These, and requests for pins. */
     private static final byte REQUESTS = 3;
+    /** What this version knows: these, and claims. A peer whose State keeps no records does not announce it. */
+    private static final byte CLAIMS = 4;
     private static final int HEAD = 1 + Long.BYTES;
     private static final byte[] NO_ENTRY = new byte[Long.BYTES];
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
@@ -61,6 +63,7 @@ final class Forwarding implements Route, Receiver {
     private final Map<Long, Sent> sent = new ConcurrentHashMap<>();
     private final Set<Address> told = ConcurrentHashMap.newKeySet();
     private final Map<String, Byte> knowing = new ConcurrentHashMap<>();
+    private volatile byte announced = CLAIMS;
 
     private record Sent(Address leader, CompletableFuture<Long> committed) {
     }
@@ -108,6 +111,9 @@ final class Forwarding implements Route, Receiver {
         return switch (Command.kind(command.command(), 0, command.command().length)) {
             case MoveCommand.KIND -> unlessAllKnow(MOVES, "cannot move pins");
             case RequestCommand.KIND -> unlessAllKnow(REQUESTS, "does not know pin requests");
+            // the proposer has decided about the members that this peer has not heard from
+            case ClaimCommand.KIND -> allKnow(CLAIMS, CLAIMS) ? Optional.empty()
+                    : Optional.of(new ClusterException.NotReady("a member does not keep claims", RETRY_AFTER));
             default -> Optional.empty();
         };
     }
@@ -117,10 +123,28 @@ final class Forwarding implements Route, Receiver {
                 : Optional.of(new ClusterException.NotReady("a member is of an older version, and " + otherwise, RETRY_AFTER));
     }
 
+    /** Whether every other member keeps claims. @param assumed the answer for a member that has not told this peer */
+    boolean othersKeepClaims(boolean assumed) {
+        return allKnow(CLAIMS, assumed ? CLAIMS : 0);
+    }
+
+    /** Sets what the next {@link #greet} tells the others. */
+    void announce(boolean keepsClaims) {
+        byte version = keepsClaims ? CLAIMS : REQUESTS;
+        if (version != announced) {
+            announced = version;
+            told.clear();
+        }
+    }
+
     private boolean allKnow(byte version) {
+        return allKnow(version, (byte) 0);
+    }
+
+    private boolean allKnow(byte version, byte assumed) {
         String self = Member.peer(raft.raftId());
         for (String peer : raft.peers()) {
-            if (!peer.equals(self) && knowing.getOrDefault(peer, (byte) 0) < version) {
+            if (!peer.equals(self) && knowing.getOrDefault(peer, assumed) < version) {
                 return false;
             }
         }
@@ -137,7 +161,7 @@ final class Forwarding implements Route, Receiver {
         for (Address other : view.getMembers()) {
             if (!other.equals(channel.getAddress()) && told.add(other)) {
                 try {
-                    say(other, KNOWS, 0, new byte[] {REQUESTS});
+                    say(other, KNOWS, 0, new byte[] {announced});
                 } catch (Exception e) {
                     told.remove(other);
                     LOG.debug("{} could not be greeted: {}", other, e.toString());

@@ -16,6 +16,7 @@ final class PinsetMachine implements BatchMachine {
     private final State state;
     private final PinsetListener told;
     private final LongConsumer reached;
+    private final ClaimSupport claims = new ClaimSupport();
 
     /** @param told is told what was applied, in order */
     PinsetMachine(State state, PinsetListener told) {
@@ -31,6 +32,10 @@ final class PinsetMachine implements BatchMachine {
         this.state = state;
         this.told = told;
         this.reached = reached;
+    }
+
+    ClaimSupport claims() {
+        return claims;
     }
 
     @Override
@@ -58,6 +63,9 @@ final class PinsetMachine implements BatchMachine {
                 LogEntry e = entries.get((int) (at - first));
                 if (e.command() != null && !Command.isNothing(e.command(), e.offset(), e.length())) {
                     Command.apply(e.command(), e.offset(), e.length(), writer, at);
+                    if (Command.kind(e.command(), e.offset(), e.length()) == ClaimCommand.KIND) {
+                        claims.used(writer, at);
+                    }
                 }
             }
             writer.end(last, false);
@@ -69,6 +77,7 @@ final class PinsetMachine implements BatchMachine {
     public void install(Runnable commit) {
         OptionalLong next = state.staged();
         state.install(commit);
+        claims.read(state);
         told.replaced();
         next.ifPresent(reached);
     }

@@ -5,6 +5,7 @@ import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
+import io.holdfast.spi.claim.ClaimChange;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.consensus.LogStatus;
 import io.holdfast.spi.consensus.PinsetListener;
@@ -149,6 +150,18 @@ public final class RaftConsensus implements Consensus {
     @Override
     public CompletionStage<Void> request(RequestChange change) {
         return begin(p -> p.request(change));
+    }
+
+    @Override
+    public boolean keepsClaims() {
+        RaftPeer p = seat.peer();
+        return p != null && p.keepsClaims();
+    }
+
+    @Override
+    public CompletionStage<Void> claim(ClaimChange change) {
+        return begin(p -> p.keepsClaims() ? p.claim(change)
+                : CompletableFuture.failedFuture(new ClusterException.NotReady("not every member keeps claims", RETRY_AFTER)));
     }
 
     /** @param change null = none */

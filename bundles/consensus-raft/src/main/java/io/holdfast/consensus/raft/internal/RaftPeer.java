@@ -10,6 +10,7 @@ import io.holdfast.consensus.raft.internal.snapshot.Snapshots;
 import io.holdfast.jgroups.LazyLog;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
+import io.holdfast.spi.claim.ClaimChange;
 import io.holdfast.spi.consensus.LogStatus;
 import io.holdfast.spi.consensus.PinsetListener;
 import io.holdfast.spi.consensus.Reallocation;
@@ -58,6 +59,7 @@ final class RaftPeer {
     private final Forwarding route;
     private final Proposals proposals;
     private final Changes changes;
+    private final ClaimSupport claims;
     private final ClusterTies ties;
     private final LeaderWatch watch;
     private final Snapshots snapshots;
@@ -90,7 +92,9 @@ final class RaftPeer {
         try {
             raft = new ClusterRaft(log, settings, CLOCK);
             applied.advance(state.position());
-            raft.raftId(self.toString()).members(members).stateMachine(new PinsetMachine(state, told, applied::advance));
+            PinsetMachine machine = new PinsetMachine(state, told, applied::advance);
+            claims = machine.claims();
+            raft.raftId(self.toString()).members(members).stateMachine(machine);
             circle = new Circle(log.lastAppended() == 0 ? ClusterId.NONE : folder.cluster(), raft::cluster, this::peers, CLOCK);
             links = new PeerLinks(host, whiteboard, circle, settings.network(), CLOCK);
             GuardedElection election = new GuardedElection();
@@ -99,6 +103,8 @@ final class RaftPeer {
                     new ToEachMember(raft), raft);
             route = new Forwarding(channel, raft, applied, this::leaderChanged);
             channel.setReceiver(route);
+            claims.read(state);
+            route.announce(claims.isKept());
             proposals = new Proposals(route, MOST_IN_FLIGHT, settings.network(), CLOCK, this::answer);
             changes = new Changes(proposals, () -> route.leader() != null, raft::commitIndex, settings, MOST_IN_FLIGHT, CLOCK, this::answer);
             ties = new ClusterTies(self, raft, route, circle, folder, settings, CLOCK, this::answer);
@@ -162,9 +168,20 @@ final class RaftPeer {
     /** Another State serves, or the same one was opened again. Does not block. */
     void stateServes() {
         try {
+            ticker.execute(this::readClaimSupport);
             ticker.execute(raft::replay);
         } catch (RejectedExecutionException e) {
             LOG.debug("stopped: the next start looks where the state stands");
+        }
+    }
+
+    private void readClaimSupport() {
+        try {
+            claims.read(state);
+            route.announce(claims.isKept());
+            route.greet();
+        } catch (ClusterException e) {
+            LOG.debug("the next State that serves tells whether it keeps claims: {}", e.getMessage());
         }
     }
 
@@ -243,6 +260,17 @@ final class RaftPeer {
     CompletionStage<Void> request(RequestChange change) {
         ClusterException.NotReady why = whyNot();
         return why == null ? changes.request(change) : CompletableFuture.failedFuture(why);
+    }
+
+    /** Before the first change of claims this peer must be up to date, or it might not know all members. */
+    boolean keepsClaims() {
+        boolean isInUse = claims.isInUse();
+        return claims.isKept() && route.othersKeepClaims(isInUse) && (isInUse || (isMember() && raft.isCurrent()));
+    }
+
+    CompletionStage<Void> claim(ClaimChange change) {
+        ClusterException.NotReady why = whyNot();
+        return why == null ? changes.claim(change) : CompletableFuture.failedFuture(why);
     }
 
     /** Null = changes are taken. */

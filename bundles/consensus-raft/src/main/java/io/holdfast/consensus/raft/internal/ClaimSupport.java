@@ -1,0 +1,38 @@
+package io.holdfast.consensus.raft.internal;
+
+import io.holdfast.spi.claim.ClaimChange;
+import io.holdfast.spi.claim.Claims;
+import io.holdfast.spi.consensus.PinsetWriter;
+import io.holdfast.spi.state.State;
+import org.jspecify.annotations.NullMarked;
+
+/** What this peer's State says about claims, remembered so that a change need not read it. Thread-safe. */
+@NullMarked
+final class ClaimSupport {
+    private volatile boolean isKept;
+    private volatile boolean isInUse;
+
+    /** Reads the State, which may be another one than before. */
+    void read(State state) {
+        isKept = Claims.areKept(state);
+        isInUse = Claims.areInUse(state);
+    }
+
+    /** Whether the State can keep claims. */
+    boolean isKept() {
+        return isKept;
+    }
+
+    /** Whether the log has had a change of claims. All members knew claims then, so one that is away now knows them too. */
+    boolean isInUse() {
+        return isInUse;
+    }
+
+    /** Notes in the State that this entry changed claims, unless an earlier one did. */
+    void used(PinsetWriter writer, long position) {
+        if (!isInUse) {
+            writer.add(new ClaimChange.Begin(), position);
+            isInUse = true;
+        }
+    }
+}
