@@ -49,7 +49,7 @@ interface Part {
 }
 
 /** One request, and the same as a console command. */
-interface Call { method?: string; path: string; body?: string; command?: string[]; label?: string }
+interface Call { method?: string; path: string; command?: string[]; label?: string }
 
 /** A page loads its data, and gives a function that draws it. */
 type Page = (route: { id: string; params: Params }, overview: Promise<Overview>, signal: AbortSignal) => Promise<() => unknown>;

@@ -51,17 +51,16 @@ function recover(pins) {
 }
 
 /**
- * The whole pin goes back, because a new pin replaces all options. The peers that have a copy now are preferred for the new allocations.
- * @param {Pin} pin @param {string[]} holders @param {Params} values
+ * The call that names only what the form changes. If the form changes nothing, it sets the name to itself.
+ * @param {Pin} pin @param {Params} values
  */
-function changed(pin, holders, { name = pin.name, copies, metadata }) {
-  const entries = new Map(Object.entries(pin.metadata ?? {}));
-  for (const [key, value] of metadataOf(metadata)) {
-    if (value) entries.set(key, value);
-    else entries.delete(key);
-  }
-  const factors = copies ? { replication_factor_min: +copies, replication_factor_max: +copies, user_allocations: holders } : {};
-  return JSON.stringify({ ...pin, ...factors, name, metadata: Object.fromEntries(entries), allocations: undefined });
+function patch(pin, { name = pin.name, copies, metadata }) {
+  const entries = metadataOf(metadata);
+  const options = copies ? [['replication', copies]] : [];
+  if (name !== pin.name || !(copies || entries.length)) options.push(['name', name]);
+  const query = new URLSearchParams([...options, ...entries.map(([key, value]) => [`meta-${key}`, value])]);
+  const flags = [...options, ...entries.map((entry) => ['metadata', entry.join('=')])].map(([flag, value]) => `--${flag}=${value}`);
+  return { label: labelOf(pin), method: 'PATCH', path: `/pins/${pin.cid}?${query}`, command: ['change', pin.cid, ...flags] };
 }
 
 /** @param {PinRef[]} pins */
@@ -73,7 +72,7 @@ async function change(pins) {
     verb: 'Change',
     content: () => html`${names(pins)}${optionFields(pins.length === 1 ? { name: stored[0].name } : {}, 'Unchanged')}
       <small>Other metadata stays. A key without a value is removed.</small>`,
-    calls: (values) => stored.map((pin, i) => ({ label: labelOf(pin), method: 'POST', path: '/pins', body: changed(pin, pins[i].holders, values) })),
+    calls: (values) => stored.map((pin) => patch(pin, values)),
     done: () => badge('Changed', ''),
   });
 }

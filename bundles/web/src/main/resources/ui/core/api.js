@@ -56,8 +56,8 @@ export async function get(path, signal) {
 }
 
 /** Makes a change. @param {Call} call @returns {Promise<any>} */
-export async function send({ method, path, body }) {
-  const text = await (await open(path, { method, body })).text().catch(unanswered);
+export async function send({ method, path }) {
+  const text = await (await open(path, { method })).text().catch(unanswered);
   const answer = text ? JSON.parse(text) : {};
   if (answer.ok === false) throw new ApiError(answer.code, answer.message);
   return answer;

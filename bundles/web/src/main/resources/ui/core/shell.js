@@ -22,10 +22,10 @@ export const exec = (words) => `${holdfast()} exec ${quote(words.map(consoleWord
 /** @param {string} path @param {string[]} options */
 export const curl = (path, options) => ['curl', ...(state.token ? ['-u', 'USER'] : []), ...options, url(path)].map(quote).join(' ');
 
-/** The holdfast commands, then the curl commands. A body is a line of a pinset. @param {Call[]} calls */
+/** The holdfast commands, then the curl commands. @param {Call[]} calls */
 export function commandsOf(calls) {
   return [
-    calls.map(({ command, body }) => (body ? `printf '%s\\n' ${quote(body)} | ${holdfast()} state import` : command && exec(command))),
-    calls.map(({ method, path, body }) => curl(path, [...(method ? ['-X', method] : []), ...(body ? ['--data-binary', body] : [])])),
+    calls.map(({ command }) => command && exec(command)),
+    calls.map(({ method, path }) => curl(path, method ? ['-X', method] : [])),
   ].map((lines) => lines.filter(Boolean).join('\n'));
 }

@@ -21,6 +21,7 @@ import io.holdfast.cluster.internal.members.VerifyingRecovery;
 import io.holdfast.cluster.internal.pinning.Bulk;
 import io.holdfast.cluster.internal.pinning.ClusterConfig;
 import io.holdfast.cluster.internal.pinning.Expiration;
+import io.holdfast.cluster.internal.pinning.PinPatcher;
 import io.holdfast.cluster.internal.pinning.Pinning;
 import io.holdfast.cluster.internal.placement.Allocations;
 import io.holdfast.cluster.internal.placement.MemberCopies;
@@ -43,6 +44,8 @@ import io.holdfast.model.PinType;
 import io.holdfast.model.RepoStat;
 import io.holdfast.model.StatusCounts;
 import io.holdfast.model.StatusQuery;
+import io.holdfast.spi.claim.PinPatch;
+import io.holdfast.spi.claim.TrashService;
 import io.holdfast.spi.cluster.AddParams;
 import io.holdfast.spi.cluster.Adder;
 import io.holdfast.spi.cluster.Cluster;
@@ -117,6 +120,7 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
     private final MemberCounts counts;
     private final Paths paths;
     private final Pinning pinning;
+    private final PinPatcher patcher;
     private final Bulk bulk;
     private final Requests requests;
     private final MemberGraph graph;
@@ -160,12 +164,13 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
                 () -> this.config.trust(), () -> this.config.repinDelay());
         this.pinning = new Pinning(node.id(), consensus, state, allocations,
                 new Additions(node.id(), peers, ipfs, allocations, new FirstCopy(parts, peers, clock)), () -> this.config, clock);
+        this.patcher = new PinPatcher(pinning, allocations, clock);
         this.bulk = new Bulk(pinning, consensus, state);
         this.requests = new Requests(state, pinning, this);
         this.graph = new MemberGraph(node.id(), peers, consensus, ipfs, identities::all);
         this.gc = new MemberGc(node, peers, ipfs);
         this.maintenance = new Maintenance(this, tracker);
-        this.expiration = new Expiration(node.id(), this, state, consensus, clock);
+        this.expiration = new Expiration(node.id(), pinning::expire, state, consensus, clock);
         this.addresses = new MemberAddresses(node.id(), peers);
         this.peerChanges = new PeerChanges(node.id(), peers, consensus, this::id, this::takePins);
         this.bootstrap = new Bootstrap(node, peers, () -> joined(peerChanges.joinOneOf(node.bootstrap())));
@@ -220,9 +225,14 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
         timer.scheduleWithFixedDelay(addresses::look, ADDRESSES_INTERVAL.toMillis(), ADDRESSES_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         Insistence uploads = new Insistence(timer, "could not unpin the shards of uploads that were never finished", pinning.uploads()::unpin);
         timer.schedule(uploads::begin, UPLOADS_DELAY.toMillis(), TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(this::lookAfterClaims, 1, 1, TimeUnit.SECONDS);
         bootstrap.start(timer);
         subscriptions.add(tracker.onServing(t -> comparison.begin()));
         subscriptions.add(ipfs.onServing(c -> daemon.ask()));
+    }
+
+    private void lookAfterClaims() {
+        pinning.upkeep().look(() -> !config.followerMode() && expiration.decides());
     }
 
     @Modified
@@ -239,6 +249,8 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
         }
         bulk.stop();
         requests.stop();
+        pinning.upkeep().stop();
+        pinning.trash().stop();
         timer.shutdownNow();
         if (!timer.awaitTermination(2, TimeUnit.SECONDS)) {
             LOG.warn("a task of the core did not end in time");
@@ -249,12 +261,14 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
     public void applied(List<PinChange> changes) {
         dispatch.applied(changes);
         expiration.applied(changes);
+        pinning.upkeep().applied(changes);
     }
 
     @Override
     public void replaced() {
         dispatch.replaced();
         expiration.replaced();
+        pinning.upkeep().replaced();
     }
 
     @Override
@@ -343,6 +357,21 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
     @Override
     public CompletionStage<Pin> unpin(Cid cid) {
         return pinning.unpin(cid);
+    }
+
+    @Override
+    public CompletionStage<Pin> unpinReplaced(Cid cid, Cid by) {
+        return pinning.unpinReplaced(cid, by);
+    }
+
+    @Override
+    public CompletionStage<Pin> patch(Cid cid, PinPatch patch, List<PeerId> preferred) {
+        return patcher.patch(cid, patch, preferred);
+    }
+
+    @Override
+    public Optional<TrashService> trash() {
+        return Optional.of(pinning.trash());
     }
 
     @Override

@@ -215,7 +215,7 @@ final class PinCommands {
         return text.indexOf('/') >= 0;
     }
 
-    private static Cid cid(String command, String text) {
+    static Cid cid(String command, String text) {
         try {
             return Cid.parse(text);
         } catch (IllegalArgumentException e) {

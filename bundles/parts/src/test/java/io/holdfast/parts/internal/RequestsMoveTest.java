@@ -6,6 +6,7 @@ import static io.holdfast.testkit.state.TestRequests.listed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.spi.claim.ClaimChange;
 import io.holdfast.spi.consensus.PinsetWriter;
 import io.holdfast.spi.request.CreationRange;
 import io.holdfast.spi.request.PinRequest;
@@ -14,6 +15,7 @@ import io.holdfast.spi.state.PinChange;
 import io.holdfast.spi.store.OrderedStore;
 import io.holdfast.spi.store.WriteBatch;
 import io.holdfast.testkit.state.TestPins;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -54,7 +56,27 @@ class RequestsMoveTest {
     @Test
     void aStateOfTheFirstReleaseDoesNotGetAPinsetWithRequests() {
         fill();
-        StateMigration migration = new StateMigration(old, front, new MapState("next") {
+        StateMigration migration = new StateMigration(old, front, withoutRecords());
+        assertThatThrownBy(() -> migration.copy(() -> true)).hasMessage("this state keeps pins only");
+        write(add("later", 1));
+        assertThat(check(old)).isEqualTo(REQUESTS + 1);
+    }
+
+    @Test
+    void aStateOfTheFirstReleaseGetsAPinsetWithoutItsTrash() {
+        try (PinsetWriter writer = new PinsetWriter(front, c -> {})) {
+            writer.add(new ClaimChange.Put(TestPins.pin(1)), 1);
+            writer.add(new ClaimChange.Put(TestPins.pin(2)), 2);
+            writer.add(new ClaimChange.Remove(TestPins.cid(1), Instant.EPOCH), 3);
+            writer.end(3, true);
+        }
+        MapState next = withoutRecords();
+        assertThat(new StateMigration(old, front, next).copy(() -> true)).isTrue();
+        assertThat(next.pins).containsOnlyKeys(TestPins.cid(2));
+    }
+
+    private static MapState withoutRecords() {
+        return new MapState("next") {
             @Override
             public void apply(List<PinChange> changes, WriteBatch records, long now, boolean sync) {
                 if (!records.isEmpty()) {
@@ -67,10 +89,7 @@ class RequestsMoveTest {
             public Optional<OrderedStore.Snapshot> records() {
                 return Optional.empty();
             }
-        });
-        assertThatThrownBy(() -> migration.copy(() -> true)).hasMessage("this state keeps pins only");
-        write(add("later", 1));
-        assertThat(check(old)).isEqualTo(REQUESTS + 1);
+        };
     }
 
     private void fill() {

@@ -182,7 +182,12 @@ public final class ClaimEdit implements AutoCloseable {
         if (links.isInUse(set) || !links.unlink(set, part)) {
             return;
         }
-        Cid replacedBy = ShardTask.find(records, set).map(ShardTask::replacedBy).orElse(null);
+        ShardTask task = ShardTask.find(records, set).orElse(null);
+        Cid replacedBy = task == null ? null : task.replacedBy();
+        // while the cluster DAG is pinned, the proposer links all parts before it releases one
+        if (task != null && (ShardLinks.has(records, set, ShardLinks.LINKED) || pins.apply(set.dag()).isPresent())) {
+            trash.addSet(task, at);
+        }
         trash.addLink(set, part, at, replacedBy);
         Pin pin = pins.apply(part).filter(PinEdits::isPart).orElse(null);
         if (pin != null && !follow(pin)) {

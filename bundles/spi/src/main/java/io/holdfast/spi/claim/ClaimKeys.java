@@ -22,6 +22,7 @@ import org.jspecify.annotations.NullMarked;
  * <tr><td>{@code 't' 'c' CID}</td><td>item: time, replacement, pin and claims of the CID's last removal</td></tr>
  * <tr><td>{@code 't' 'r' ticket of the removal · created 8}</td><td>item: a request that went with it</td></tr>
  * <tr><td>{@code 't' 'l' set · part}</td><td>item: a released link</td></tr>
+ * <tr><td>{@code 't' 's' set}</td><td>item: the generation of a task that releases all links of the set</td></tr>
  * </table>
  *
  * <p>The value of an item begins with its ticket, which is its {@code 't' 'q'} key.
@@ -94,6 +95,10 @@ final class ClaimKeys {
 
     static byte[] removedParts(ShardSet set) {
         return with(key('t', 'l'), set).toBytes();
+    }
+
+    static byte[] removedSet(ShardSet set) {
+        return with(key('t', 's'), set).toBytes();
     }
 
     static byte[] join(byte[] prefix, Cid cid) {

@@ -41,6 +41,16 @@ public record ShardSet(Cid root, Cid dag) {
         return RecordView.read(state, records -> ShardLinks.has(records, this, ShardLinks.UPLOADED));
     }
 
+    /** Whether its {@link #parts} and {@link #removedParts} together are all its parts. */
+    public boolean isInTrash(State state) {
+        return RecordView.read(state, records -> records.get(ClaimKeys.removedSet(this)) != null);
+    }
+
+    /** Whether this part is linked. */
+    public boolean hasPart(State state, Cid part) {
+        return RecordView.read(state, records -> records.get(ClaimKeys.set(part, this)) != null);
+    }
+
     /** The next linked parts. Only an empty list is the end. @param after the last part of the previous call; null for the first */
     public List<Cid> parts(State state, @Nullable Cid after, int max) {
         return RecordView.read(state, records -> records.cids(ClaimKeys.parts(this), after, max));

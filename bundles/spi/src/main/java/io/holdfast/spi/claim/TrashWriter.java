@@ -2,6 +2,7 @@ package io.holdfast.spi.claim;
 
 import io.holdfast.model.Cid;
 import io.holdfast.spi.request.PinRequest;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -61,6 +62,15 @@ final class TrashWriter {
         byte[] ticket = append(queue, removed.removedAt(), ClaimKeys.removal(removed.pin().cid()), value.toBytes());
         return request -> append(queue, removed.removedAt(), ClaimKeys.removedRequest(ticket, request),
                 new FieldWriter().bytes(request.encode()).toBytes());
+    }
+
+    /** Notes that this task releases a complete set. The note comes before the links, so it leaves the trash before any of them. */
+    void addSet(ShardTask task, Instant at) {
+        byte[] key = ClaimKeys.removedSet(task.set());
+        byte[] noted = records.get(key);
+        if (noted == null || ByteBuffer.wrap(noted).getLong(noted.length - Long.BYTES) != task.generation()) {
+            append(queue(task.replacedBy()), at, key, new FieldWriter().number(task.generation()).toBytes());
+        }
     }
 
     void addLink(ShardSet set, Cid part, Instant at, @Nullable Cid replacedBy) {

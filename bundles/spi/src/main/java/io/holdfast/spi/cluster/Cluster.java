@@ -17,6 +17,8 @@ import io.holdfast.model.RepoStat;
 import io.holdfast.model.StatusCounts;
 import io.holdfast.model.StatusFilter;
 import io.holdfast.model.StatusQuery;
+import io.holdfast.spi.claim.PinPatch;
+import io.holdfast.spi.claim.TrashService;
 import io.holdfast.spi.host.Host;
 import io.holdfast.spi.placement.Placement;
 import io.holdfast.spi.request.PinRequestService;
@@ -85,6 +87,29 @@ public interface Cluster {
 
     /** Unpins; completes with the pin that was removed. Fails with {@code NotFound} when there is none. */
     CompletionStage<Pin> unpin(Cid cid);
+
+    /**
+     * Unpins a CID whose place another one has taken. Its blocks stay until that one has its copies, and its pin requests still hold it.
+     * Completes and fails as {@link #unpin} does.
+     */
+    default CompletionStage<Pin> unpinReplaced(Cid cid, Cid by) {
+        return unpin(cid);
+    }
+
+    /**
+     * Changes only the options that the patch names, and keeps concurrent changes of the others. Completes with the pin as it is then.
+     * Fails with {@code NotFound} if there is none.
+     *
+     * @param preferred members that are to hold the pin, in the place of others if need be; may be empty
+     */
+    default CompletionStage<Pin> patch(Cid cid, PinPatch patch, List<PeerId> preferred) {
+        return CompletableFuture.failedFuture(new ClusterException.Refused("this peer cannot change single options"));
+    }
+
+    /** The pins that were removed lately; empty if this peer has no trash. */
+    default Optional<TrashService> trash() {
+        return Optional.empty();
+    }
 
     /** Unpins what is at the end of this path. */
     CompletionStage<Pin> unpinPath(String path);

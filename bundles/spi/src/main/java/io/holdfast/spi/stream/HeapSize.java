@@ -6,6 +6,7 @@ import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinInfo;
 import io.holdfast.model.PinOptions;
+import io.holdfast.spi.claim.RemovedPin;
 import io.holdfast.spi.request.PinRequest;
 import java.util.Collection;
 import java.util.List;
@@ -29,6 +30,9 @@ public final class HeapSize {
         if (value instanceof Pin pin) {
             PinOptions options = pin.options();
             return of(options.name(), options.metadata(), options.origins()) + peers(pin.allocations()) + peers(options.userAllocations());
+        }
+        if (value instanceof RemovedPin removed) {
+            return of(removed.pin());
         }
         if (value instanceof PinInfo info) {
             return of(info.name(), info.metadata(), info.origins()) + peers(info.allocations());

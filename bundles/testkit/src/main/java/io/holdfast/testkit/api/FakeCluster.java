@@ -21,6 +21,9 @@ import io.holdfast.model.StatusCounts;
 import io.holdfast.model.StatusFilter;
 import io.holdfast.model.StatusQuery;
 import io.holdfast.model.TrackerStatus;
+import io.holdfast.spi.claim.PinPatch;
+import io.holdfast.spi.claim.RemovedPin;
+import io.holdfast.spi.claim.TrashService;
 import io.holdfast.spi.cluster.AddParams;
 import io.holdfast.spi.cluster.Adder;
 import io.holdfast.spi.cluster.Cluster;
@@ -73,6 +76,8 @@ public final class FakeCluster implements Cluster {
     public volatile Placement placement;
     /** What clients have asked to keep pinned. */
     public final FakeRequests requests = new FakeRequests();
+    /** Only {@link #unpinReplaced} and the test put pins into it. */
+    public final FakeTrash trash = new FakeTrash(pins);
     /** When set: what every call fails with. */
     public volatile RuntimeException failure;
     /** When set: what the next listing of the pinset is, in place of the pinset. */
@@ -85,6 +90,24 @@ public final class FakeCluster implements Cluster {
     @Override
     public Optional<PinRequestService> requests() {
         return Optional.of(requests);
+    }
+
+    @Override
+    public Optional<TrashService> trash() {
+        return Optional.of(trash);
+    }
+
+    @Override
+    public CompletionStage<Pin> patch(Cid cid, PinPatch patch, List<PeerId> preferred) {
+        return allocation(cid).thenApply(pin -> pins.compute(cid, (same, old) -> patch.applyTo(pin)));
+    }
+
+    @Override
+    public CompletionStage<Pin> unpinReplaced(Cid cid, Cid by) {
+        return unpin(cid).thenApply(pin -> {
+            trash.removed.add(0, new RemovedPin(pin, NOW, by));
+            return pin;
+        });
     }
 
     @Override

@@ -102,7 +102,7 @@ final class Commands {
         x.object(from.thenCompose(old -> pin(x, paths.get(1), PinOptions.DEFAULT.withPinUpdate(old)).thenCompose(pin -> {
             List<Cid> both = List.of(old, pin.cid());
             boolean isKept = !q.bool("unpin", true) || old.equals(pin.cid());
-            return isKept ? CompletableFuture.completedFuture(both) : cluster.unpin(old).thenApply(v -> both);
+            return isKept ? CompletableFuture.completedFuture(both) : cluster.unpinReplaced(old, pin.cid()).thenApply(v -> both);
         })), Commands::pins);
     }
 

@@ -10,6 +10,7 @@ import io.holdfast.model.Pin;
 import io.holdfast.model.PinMode;
 import io.holdfast.model.PinOptions;
 import io.holdfast.spi.api.Api;
+import io.holdfast.spi.claim.RemovedPin;
 import io.holdfast.testkit.api.FakeCluster;
 import io.holdfast.testkit.api.RawHttp;
 import io.holdfast.testkit.api.RawHttp.Answer;
@@ -151,6 +152,7 @@ class ProxyApiTest {
         assertThat(cluster.pins).hasSize(2);
         post("pin/update?arg=/ipfs/" + ONE + "&arg=/ipfs/" + OTHER);
         assertThat(cluster.pins).containsOnlyKeys(Cid.parse(OTHER));
+        assertThat(cluster.trash.removed).extracting(RemovedPin::replacedBy).containsExactly(Cid.parse(OTHER));
         Answer missing = post("pin/update?arg=/ipfs/" + ONE);
         assertThat(missing.status()).isEqualTo(400);
         assertThat(missing.body()).contains("argument \\\"to-path\\\" is required");

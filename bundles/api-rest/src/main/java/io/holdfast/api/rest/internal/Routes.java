@@ -64,7 +64,7 @@ final class Routes {
     /** The table. Routes whose component this node does not have are absent, so they are 404. */
     Router router(Router own) {
         // ours first: which wrong method is 405 and which is 404 depends on what stands behind a route
-        return placement.own(own)
+        return placement.own(new ClaimRoutes(cluster, clock).addTo(own))
                 .add("GET", "/id", (x, v) -> x.object(cluster.id(), Wire::id))
                 .add("GET", "/version", (x, v) -> x.json(200, "{\"version\":\"" + Node.COMPATIBLE_VERSION + "\"}\n"))
                 .add("GET", "/peers", (x, v) -> x.lines(cluster.peers(), JsonLine.ID))
@@ -105,7 +105,7 @@ final class Routes {
 
     /** Goes on with what another Api has begun: a listing, or changes that come as lines. */
     void resume(Exchange x, Map<String, Object> state) {
-        if (StreamAnswer.resume(x, state)) {
+        if (ClaimRoutes.resume(x, state) || StreamAnswer.resume(x, state)) {
             return;
         }
         boolean quiet = bulks.enterAgain(x, query(x));

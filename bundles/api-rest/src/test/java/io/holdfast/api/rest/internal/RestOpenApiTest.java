@@ -141,6 +141,12 @@ class RestOpenApiTest extends OpenApiContract {
             rest.cluster.errors.put(Cid.parse(CID), "no providers");
             ask("POST", path);
         }
+        ask("PATCH", "/pins/" + CID + "?name=b");
+        rest.cluster.unpinReplaced(Cid.parse(CID), Cid.parse(RestFixture.V1));
+        ask("GET", "/trash");
+        ask("POST", "/trash/restore?since=1h");
+        rest.cluster.unpinReplaced(Cid.parse(CID), Cid.parse(RestFixture.V1));
+        ask("POST", "/trash/" + CID + "/restore");
         ask("DELETE", "/pins/" + CID);
         ask("DELETE", "/pins/ipfs/" + RestFixture.V1);
         ask("POST", "/pins", CID + "\nnonsense\n");

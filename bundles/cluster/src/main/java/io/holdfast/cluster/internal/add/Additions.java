@@ -71,6 +71,11 @@ public final class Additions {
         return ipfs.call(daemon -> daemon.getBlock(cid));
     }
 
+    /** As {@link #read}, but the daemon does not fetch the block. */
+    public CompletionStage<ByteBuffer> readLocal(Cid cid) {
+        return ipfs.call(daemon -> daemon.getLocalBlock(cid));
+    }
+
     /** Begins to make the blocks of an add, which go nowhere. */
     public Adder hash(AddParams params, Consumer<AddedOutput> output) {
         return adder(params, () -> CompletableFuture.completedFuture(

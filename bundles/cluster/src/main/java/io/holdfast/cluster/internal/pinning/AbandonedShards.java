@@ -1,13 +1,16 @@
 package io.holdfast.cluster.internal.pinning;
 
+import io.holdfast.cluster.internal.claims.ClaimLog;
 import io.holdfast.model.Cid;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinOptions;
+import io.holdfast.spi.claim.ShardSet;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.part.Part;
 import io.holdfast.spi.state.State;
 import io.holdfast.spi.state.State.Expiry;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class AbandonedShards {
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedShards.class);
     /** The key in the metadata of such a shard. */
-    static final String MARK = "holdfast/upload";
+    static final String MARK = ShardSet.UPLOAD_MARK;
     private static final int PAGE = 1024;
 
     private final Part<State> state;
@@ -68,7 +71,7 @@ public final class AbandonedShards {
         if (!abandoned.isEmpty()) {
             LOG.info("unpinning {} shards of uploads that were never finished", abandoned.size());
         }
-        return ShardedContent.each(abandoned, shard -> consensus.call(c -> c.unpin(shard)))
+        return ShardedContent.each(abandoned, shard -> consensus.call(c -> ClaimLog.unpin(c, shard, Instant.now())))
                 .thenCompose(v -> page.size() < PAGE ? CompletableFuture.completedFuture(null) : unpin(page.get(PAGE - 1)));
     }
 

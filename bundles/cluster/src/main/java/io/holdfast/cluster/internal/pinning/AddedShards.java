@@ -9,15 +9,20 @@ import io.holdfast.model.Pin;
 import io.holdfast.model.PinOptions;
 import io.holdfast.model.PinType;
 import io.holdfast.model.Times;
+import io.holdfast.spi.claim.ClaimChange;
+import io.holdfast.spi.claim.ShardSet;
 import io.holdfast.unixfs.UnixFs;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,6 +39,7 @@ final class AddedShards implements ShardPins {
     private static final Duration LONGEST = Duration.ofDays(7);
     private static final int RETRIES = 60;
     private static final int PAUSE_MILLIS = 1000;
+    private static final int LINKS_PER_CHANGE = 1024;
     private static final int RANDOM_BYTES = 16;
     private static final long SHARD_SIZE = 100 << 20;
 
@@ -43,7 +49,7 @@ final class AddedShards implements ShardPins {
     private final AbandonedShards uploads;
     private final Clock clock;
     private @Nullable Cid previous;
-    /** The meta pin, once it is being made, and what was pinned in its place. */
+    /** The meta pin, once it is being made without claims, and what was pinned in its place. */
     private @Nullable Pin meta;
     private @Nullable Pin before;
 
@@ -80,10 +86,14 @@ final class AddedShards implements ShardPins {
 
     /** An upload of hours must not fail because the cluster elects another leader. */
     private CompletionStage<Pin> submit(Pin pin, int retries) {
-        return pinning.submit(pin).exceptionallyCompose(e -> switch (ClusterException.of(e).kind()) {
+        return retried(() -> pinning.submit(pin), retries);
+    }
+
+    private static <T> CompletionStage<T> retried(Supplier<CompletionStage<T>> change, int retries) {
+        return change.get().exceptionallyCompose(e -> switch (ClusterException.of(e).kind()) {
             case NOT_READY, INDETERMINATE -> retries == 0 ? CompletableFuture.failedFuture(e)
                     : CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS))
-                            .thenCompose(v -> submit(pin, retries - 1));
+                            .thenCompose(v -> retried(change, retries - 1));
             case INVALID, NOT_FOUND, REFUSED, INTERNAL -> CompletableFuture.failedFuture(e);
         });
     }
@@ -98,14 +108,34 @@ final class AddedShards implements ShardPins {
         Cid top = index.get(index.size() - 1).cid();
         return pinning.find(root).thenCompose(existing -> {
             Pin pin = pinning.prepared(new Pin(root, options, PinType.META, List.of(), 0, top, Times.ZERO), existing.orElse(null));
-            return ShardedContent.each(shards(index), this::keep)
-                    .thenCompose(v -> ShardedContent.each(nodes(index), node -> pinNode(node, root)))
-                    .thenCompose(v -> {
-                        before = existing.orElse(null);
-                        meta = pin;
-                        return submit(pin, RETRIES);
-                    }).thenAccept(v -> existing.ifPresent(this::unpinFormer));
+            return pinning.log().isKept()
+                    .thenCompose(isKept -> isKept ? completeWithClaims(pin, index) : completeWithoutClaims(pin, existing, index));
         });
+    }
+
+    /** All parts stay marked and limited in time until one change pins the root. A crash before that leaves nothing for good. */
+    private CompletionStage<Void> completeWithClaims(Pin root, List<NodeWithMeta> index) {
+        ShardSet set = ShardSet.of(root).orElseThrow();
+        PinOptions limited = uploads.marked(options.withExpireAt(clock.instant().plus(LONGEST)));
+        List<Cid> parts = Stream.concat(nodes(index).stream(), shards(index).stream()).toList();
+        CompletionStage<Void> linked = ShardedContent.each(nodes(index), node -> pinNode(node, root.cid(), limited));
+        for (int from = 0; from < parts.size(); from += LINKS_PER_CHANGE) {
+            ClaimChange link = new ClaimChange.Link(set, parts.subList(from, Math.min(parts.size(), from + LINKS_PER_CHANGE)));
+            linked = linked.thenCompose(v -> retried(() -> pinning.log().commit(link), RETRIES));
+        }
+        return linked.thenCompose(v -> ShardedContent.each(parts, part -> done(stillPinned(part))))
+                .thenCompose(v -> retried(() -> pinning.log().commit(new ClaimChange.Complete(root)), RETRIES))
+                .thenCompose(v -> pinning.upkeep().settleParts());
+    }
+
+    private CompletionStage<Void> completeWithoutClaims(Pin root, Optional<Pin> existing, List<NodeWithMeta> index) {
+        return ShardedContent.each(shards(index), this::keep)
+                .thenCompose(v -> ShardedContent.each(nodes(index), node -> pinNode(node, root.cid(), options)))
+                .thenCompose(v -> {
+                    before = existing.orElse(null);
+                    meta = root;
+                    return submit(root, RETRIES);
+                }).thenAccept(v -> existing.ifPresent(this::unpinFormer));
     }
 
     private static List<Cid> nodes(List<NodeWithMeta> index) {
@@ -118,16 +148,18 @@ final class AddedShards implements ShardPins {
                 .flatMap(node -> UnixFs.links(node.cid(), ByteBuffer.wrap(node.data())).stream()).toList();
     }
 
-    private CompletionStage<Void> keep(Cid shard) {
-        return pinning.find(shard).thenCompose(found -> {
-            Pin pin = found.orElseThrow(() -> new ClusterException.Refused(
-                    "shard " + shard + " is not pinned any more: an add may take " + LONGEST.toDays() + " days"));
-            return done(submit(pin.withOptions(AbandonedShards.unmarked(pin.options()).withExpireAt(options.expireAt())), RETRIES));
-        });
+    private CompletionStage<Pin> stillPinned(Cid part) {
+        return pinning.find(part).thenApply(found -> found.orElseThrow(() -> new ClusterException.Refused(
+                "shard " + part + " is not pinned any more: an add may take " + LONGEST.toDays() + " days")));
     }
 
-    private CompletionStage<Void> pinNode(Cid node, Cid root) {
-        PinOptions everywhere = options.withReplication(-1, -1).withName(options.name() + "-clusterDAG");
+    private CompletionStage<Void> keep(Cid shard) {
+        return done(stillPinned(shard).thenCompose(
+                pin -> submit(pin.withOptions(AbandonedShards.unmarked(pin.options()).withExpireAt(options.expireAt())), RETRIES)));
+    }
+
+    private CompletionStage<Void> pinNode(Cid node, Cid root, PinOptions like) {
+        PinOptions everywhere = like.withReplication(-1, -1).withName(options.name() + "-clusterDAG");
         return done(submit(new Pin(node, everywhere, PinType.CLUSTER_DAG, List.of(), 0, root, clock.instant()), RETRIES));
     }
 
@@ -152,7 +184,9 @@ final class AddedShards implements ShardPins {
         // whether the meta pin was made may be unknown
         CompletionStage<Void> undone = meta == null ? CompletableFuture.completedFuture(null)
                 : before == null ? content.remove(meta.cid()) : done(submit(before, RETRIES));
-        undone.thenCompose(v -> ShardedContent.each(nodes(index), content::remove))
+        // with claims the top node decides: if it goes, the root can no longer come, and if the root has come, all parts stay
+        undone.thenCompose(v -> content.remove(index.get(index.size() - 1).cid()))
+                .thenCompose(v -> ShardedContent.each(nodes(index), content::remove))
                 .thenCompose(v -> ShardedContent.each(shards(index), content::remove))
                 .exceptionally(e -> {
                     LOG.warn("an add of '{}' has failed, but some of its shards are pinned until they expire: {}", options.name(),

@@ -126,7 +126,7 @@ public final class Bulk {
     }
 
     private <T> CompletionStage<List<Optional<ClusterException>>> change(List<T> elements, Function<T, Cid> cid, Supplier<Judge<T>> judge) {
-        BulkBatch batch = new BulkBatch(elements.size());
+        BulkBatch batch = new BulkBatch(elements.size(), pinning::commit);
         try {
             thread.execute(() -> run(elements, cid, judge, batch));
         } catch (RejectedExecutionException e) {

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 
 /** Some changes on their way, and what has become of each. One thread hands them over; any thread answers. */
 final class BulkBatch {
@@ -19,9 +20,12 @@ final class BulkBatch {
     // what is with the consensus, and one for the handing over
     private final AtomicInteger open = new AtomicInteger(1);
     private final CompletableFuture<List<Optional<ClusterException>>> done = new CompletableFuture<>();
+    private final BiFunction<Consensus, PinChange, CompletionStage<Void>> commit;
     private int next;
 
-    BulkBatch(int size) {
+    /** @param commit hands one change to the consensus */
+    BulkBatch(int size, BiFunction<Consensus, PinChange, CompletionStage<Void>> commit) {
+        this.commit = commit;
         changes = new PinChange[size];
         failures = new ClusterException[size];
     }
@@ -82,9 +86,9 @@ final class BulkBatch {
         return answered;
     }
 
-    private static CompletableFuture<Void> start(Consensus consensus, PinChange change) {
+    private CompletableFuture<Void> start(Consensus consensus, PinChange change) {
         try {
-            return (change.isRemoval() ? consensus.unpin(change.cid()) : consensus.pin(change.pin())).toCompletableFuture();
+            return commit.apply(consensus, change).toCompletableFuture();
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -3,9 +3,7 @@ package io.holdfast.cluster.internal.pinning;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
-import io.holdfast.model.Pin;
 import io.holdfast.model.Times;
-import io.holdfast.spi.cluster.Cluster;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.part.Part;
 import io.holdfast.spi.state.PinChange;
@@ -21,6 +19,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +34,7 @@ public final class Expiration {
     private static final Duration SOON = Duration.ofSeconds(1);
 
     private final PeerId self;
-    private final Cluster cluster;
+    private final BiFunction<Cid, Instant, CompletionStage<?>> expire;
     private final Part<State> state;
     private final Part<Consensus> consensus;
     private final Clock clock;
@@ -47,9 +46,11 @@ public final class Expiration {
     private boolean looking;
     private boolean again;
 
-    public Expiration(PeerId self, Cluster cluster, Part<State> state, Part<Consensus> consensus, Clock clock) {
+    /** @param expire removes the pin of a CID if it has expired at that time */
+    public Expiration(PeerId self, BiFunction<Cid, Instant, CompletionStage<?>> expire, Part<State> state, Part<Consensus> consensus,
+            Clock clock) {
         this.self = self;
-        this.cluster = cluster;
+        this.expire = expire;
         this.state = state;
         this.consensus = consensus;
         this.clock = clock;
@@ -182,7 +183,7 @@ public final class Expiration {
     }
 
     /** Whether it is for this peer: it decides, or is alone. */
-    private boolean decides() {
+    public boolean decides() {
         return consensus.get(c -> c.leader().map(self::equals).orElseGet(() -> c.peers().equals(List.of(self))));
     }
 
@@ -197,10 +198,7 @@ public final class Expiration {
     }
 
     private CompletionStage<Boolean> unpin(Cid cid, Instant now) {
-        // it may have been pinned anew since
-        return cluster.allocation(cid)
-                .thenCompose(pin -> pin.expiredAt(now) ? cluster.unpin(cid) : CompletableFuture.<Pin>completedFuture(null))
-                .handle((pin, e) -> e == null || !isWorthARetry(cid, ClusterException.of(e)));
+        return expire.apply(cid, now).handle((pin, e) -> e == null || !isWorthARetry(cid, ClusterException.of(e)));
     }
 
     /** One that must not be unpinned does not keep the others. */

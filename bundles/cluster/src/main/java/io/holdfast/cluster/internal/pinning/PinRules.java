@@ -78,8 +78,11 @@ final class PinRules {
      * such a pin.
      */
     private static Map<String, String> withoutMarks(Map<String, String> metadata) {
-        return without(metadata,
-                key -> key.startsWith(Reallocation.MARK) || key.equals(RequestChange.MARK) || key.equals(AbandonedShards.MARK));
+        return without(metadata, PinRules::isMark);
+    }
+
+    static boolean isMark(String key) {
+        return key.startsWith(Reallocation.MARK) || key.equals(RequestChange.MARK) || key.equals(AbandonedShards.MARK);
     }
 
     private static Map<String, String> without(Map<String, String> metadata, Predicate<String> marks) {

@@ -1,6 +1,10 @@
 package io.holdfast.cluster.internal.pinning;
 
 import io.holdfast.cluster.internal.add.Additions;
+import io.holdfast.cluster.internal.claims.ClaimLog;
+import io.holdfast.cluster.internal.claims.ClaimUpkeep;
+import io.holdfast.cluster.internal.claims.PinPlacer;
+import io.holdfast.cluster.internal.claims.TrashBin;
 import io.holdfast.cluster.internal.placement.Allocations;
 import io.holdfast.model.AddedOutput;
 import io.holdfast.model.Cid;
@@ -11,6 +15,9 @@ import io.holdfast.model.PinMode;
 import io.holdfast.model.PinOptions;
 import io.holdfast.model.PinType;
 import io.holdfast.model.Times;
+import io.holdfast.spi.claim.ClaimChange;
+import io.holdfast.spi.claim.Claims;
+import io.holdfast.spi.claim.ShardSet;
 import io.holdfast.spi.cluster.AddParams;
 import io.holdfast.spi.cluster.Adder;
 import io.holdfast.spi.consensus.Consensus;
@@ -19,8 +26,10 @@ import io.holdfast.spi.metric.MetricSink;
 import io.holdfast.spi.part.Part;
 import io.holdfast.spi.request.PinRequest;
 import io.holdfast.spi.request.RequestChange;
+import io.holdfast.spi.state.PinChange;
 import io.holdfast.spi.state.State;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -43,6 +52,9 @@ public final class Pinning {
     private final Additions additions;
     private final ShardedContent shards;
     private final AbandonedShards uploads;
+    private final ClaimLog log;
+    private final ClaimUpkeep upkeep;
+    private final TrashBin trash;
     private final Supplier<ClusterConfig> config;
     private final Clock clock;
     private final Histogram latency = new Histogram();
@@ -56,8 +68,12 @@ public final class Pinning {
         this.state = state;
         this.allocations = allocations;
         this.additions = additions;
-        this.shards = new ShardedContent(this, consensus, additions);
+        this.shards = new ShardedContent(this, consensus, additions, clock);
         this.uploads = new AbandonedShards(self, state, consensus);
+        this.log = new ClaimLog(consensus, state);
+        PinPlacer placer = new UnpromptedPlacer(this, allocations, consensus);
+        this.upkeep = new ClaimUpkeep(log, cid -> additions.readLocal(cid), placer, clock);
+        this.trash = new TrashBin(log, upkeep, placer, this::checkWritable, clock);
         this.config = config;
         this.clock = clock;
     }
@@ -71,13 +87,27 @@ public final class Pinning {
         }
         Cid update = pin.options().pinUpdate();
         CompletionStage<Pin> ready = update != null && !update.equals(pin.cid())
-                ? find(update).thenApply(from -> PinRules.update(pin, from.orElseThrow(Pinning::notFound), clock.instant()))
+                ? log.read(s -> updated(s, pin, update)).thenCompose(this::besideExisting)
                 : find(pin.cid()).thenCompose(existing -> placed(pin, existing.orElse(null)));
         return ready.thenCompose(this::submit);
     }
 
+    /** Copies the own claim of the other CID, without what its requests have added. */
+    private Pin updated(State s, Pin pin, Cid from) {
+        Pin source = s.get(from).orElseThrow(Pinning::notFound);
+        Pin own = Claims.of(s, source).own();
+        return PinRules.update(pin, own == null || own.expiredAt(clock.instant()) ? source : own, clock.instant());
+    }
+
+    /** An update of a CID that is pinned already is a repeated pin, and its holders stay. */
+    private CompletionStage<Pin> besideExisting(Pin copy) {
+        return find(copy.cid())
+                .thenCompose(existing -> existing.isEmpty() ? CompletableFuture.completedFuture(copy) : placed(copy, existing.get()));
+    }
+
+    /** Commits this pin as the own claim of its CID. */
     CompletionStage<Pin> submit(Pin pin) {
-        return largePins.holding(pin, () -> timed(consensus.call(c -> c.pin(pin))));
+        return largePins.holding(pin, () -> timed(consensus.call(c -> ClaimLog.pin(c, pin))));
     }
 
     /** As {@link PinRules#prepare}. */
@@ -97,13 +127,51 @@ public final class Pinning {
         }
         return find(cid).thenCompose(found -> {
             Pin pin = removable(found.orElse(null));
-            return largePins.holding(pin, () -> unpinShards(pin).thenCompose(v -> timed(consensus.call(c -> c.unpin(cid)))));
+            return largePins.holding(pin, () -> ShardSet.of(pin).isEmpty() ? remove(cid) : removeRoot(pin));
         });
     }
 
-    private CompletionStage<Void> unpinShards(Pin pin) {
-        boolean isSharded = pin.type() == PinType.META && pin.reference() != null;
-        return isSharded ? shards.unpin(pin.reference()) : CompletableFuture.completedFuture(null);
+    private CompletionStage<Void> remove(Cid cid) {
+        return timed(consensus.call(c -> ClaimLog.unpin(c, cid, clock.instant())));
+    }
+
+    /** Without claims nothing remembers the shards of a root that has gone, so they go first. */
+    private CompletionStage<Void> removeRoot(Pin root) {
+        return log.isKept().thenCompose(isKept -> isKept ? remove(root.cid()).thenCompose(v -> upkeep.settleParts())
+                : shards.unpin(root.reference()).thenCompose(v -> remove(root.cid())));
+    }
+
+    /** As {@link io.holdfast.spi.cluster.Cluster#unpinReplaced}. */
+    public CompletionStage<Pin> unpinReplaced(Cid cid, Cid by) {
+        return log.isKept().thenCompose(isKept -> !isKept ? unpin(cid) : get(cid).thenCompose(pin -> {
+            checkWritable();
+            PinRules.checkUnpin(pin, clock.instant());
+            return timed(log.commit(new ClaimChange.Replace(cid, by, clock.instant()))).thenApply(v -> pin);
+        }));
+    }
+
+    /** Ends what has expired of this CID's pin. With claims each member checks the time again, so a concurrent pin wins. */
+    public CompletionStage<?> expire(Cid cid, Instant now) {
+        return get(cid).thenCompose(pin -> !pin.expiredAt(now) ? CompletableFuture.completedFuture(null)
+                : (pin.type() == PinType.DATA ? log.isTaken() : log.isKept())
+                        .thenCompose(hasClaims -> hasClaims ? upkeep.expire(pin, now) : unpin(cid).thenAccept(gone -> {})));
+    }
+
+    /** Commits one change of a bulk request. */
+    CompletionStage<Void> commit(Consensus to, PinChange change) {
+        return change.isRemoval() ? ClaimLog.unpin(to, change.cid(), clock.instant()) : ClaimLog.pin(to, change.pin());
+    }
+
+    ClaimLog log() {
+        return log;
+    }
+
+    public ClaimUpkeep upkeep() {
+        return upkeep;
+    }
+
+    public TrashBin trash() {
+        return trash;
     }
 
     /**
@@ -124,7 +192,7 @@ public final class Pinning {
 
     /** Changes the requests, and the pins with them. */
     public CompletionStage<Void> request(RequestChange change) {
-        return config.get().followerMode() ? follower() : timed(consensus.call(c -> c.request(change)));
+        return config.get().followerMode() ? follower() : timed(consensus.call(c -> ClaimLog.request(c, change, clock.instant())));
     }
 
     private CompletionStage<Void> timed(CompletionStage<Void> change) {

@@ -1,6 +1,7 @@
 package io.holdfast.cluster.internal.pinning;
 
 import io.holdfast.cluster.internal.add.Additions;
+import io.holdfast.cluster.internal.claims.ClaimLog;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.Pin;
@@ -8,6 +9,7 @@ import io.holdfast.model.PinType;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.part.Part;
 import io.holdfast.unixfs.UnixFs;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -18,8 +20,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The pins behind a meta pin: its cluster DAG, a tree of nodes that list the shards, and the shards. Source: IPFS Cluster 1.1.6,
- * cluster.go.
+ * The pins behind a meta pin: its cluster DAG, a tree of nodes that list the shards, and the shards. Only a cluster without
+ * claims unpins them this way, because it does not notice shards that roots share. Source: IPFS Cluster 1.1.6, cluster.go.
  */
 @NullMarked
 final class ShardedContent {
@@ -32,8 +34,10 @@ final class ShardedContent {
     private final Pinning pinning;
     private final Part<Consensus> consensus;
     private final Additions additions;
+    private final Clock clock;
 
-    ShardedContent(Pinning pinning, Part<Consensus> consensus, Additions additions) {
+    ShardedContent(Pinning pinning, Part<Consensus> consensus, Additions additions, Clock clock) {
+        this.clock = clock;
         this.pinning = pinning;
         this.consensus = consensus;
         this.additions = additions;
@@ -98,9 +102,9 @@ final class ShardedContent {
         });
     }
 
-    /** Removes the pin of this CID, if there is one. */
+    /** Removes the pin of this CID, if there is one. With claims, a part stays while a root needs it. */
     CompletionStage<Void> remove(Cid cid) {
-        return consensus.call(c -> c.unpin(cid));
+        return consensus.call(c -> ClaimLog.unpin(c, cid, clock.instant()));
     }
 
     /** Does this for all, some at a time; fails when one fails. */

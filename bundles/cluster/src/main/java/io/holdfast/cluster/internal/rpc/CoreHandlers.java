@@ -1,5 +1,6 @@
 package io.holdfast.cluster.internal.rpc;
 
+import io.holdfast.cluster.internal.claims.ClaimLog;
 import io.holdfast.cluster.internal.listing.StatusListing;
 import io.holdfast.cluster.internal.members.Daemon;
 import io.holdfast.cluster.internal.members.MemberCounts;
@@ -28,6 +29,7 @@ import io.holdfast.spi.rpc.RpcMethods;
 import io.holdfast.spi.stream.Feed;
 import io.holdfast.spi.stream.Feeds;
 import io.holdfast.spi.tracker.PinTracker;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -141,9 +143,9 @@ public final class CoreHandlers {
         return List.of(
                 unary(RpcMethods.CONSENSUS_LOG_PIN, pin -> {
                     cid(pin);
-                    return consensus.call(c -> c.pin(pin));
+                    return consensus.call(c -> ClaimLog.pin(c, pin));
                 }),
-                unary(RpcMethods.CONSENSUS_LOG_UNPIN, pin -> consensus.call(c -> c.unpin(cid(pin)))),
+                unary(RpcMethods.CONSENSUS_LOG_UNPIN, pin -> consensus.call(c -> ClaimLog.unpin(c, cid(pin), Instant.now()))),
                 unary(RpcMethods.CONSENSUS_PEERS, none -> CoreHandlers.<Consensus, List<PeerId>>now(consensus, Consensus::peers)));
     }
 

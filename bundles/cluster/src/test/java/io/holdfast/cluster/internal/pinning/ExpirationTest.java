@@ -40,7 +40,7 @@ class ExpirationTest {
     private final TestPart<State> states = new TestPart<>();
     private final TestPart<Consensus> consensuses = new TestPart<>();
     private final FakeCluster cluster = new FakeCluster();
-    private final Expiration expiration = new Expiration(SELF, cluster, states, consensuses, time);
+    private final Expiration expiration = new Expiration(SELF, (cid, now) -> cluster.unpin(cid), states, consensuses, time);
     private final Deciding consensus = new Deciding();
 
     @BeforeEach
