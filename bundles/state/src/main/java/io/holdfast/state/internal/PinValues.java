@@ -32,6 +32,8 @@ final class PinValues {
         }
     };
     private final Set<Look> looking = Collections.newSetFromMap(new IdentityHashMap<>());
+    /** While a write is under way, a remembered value may be older than the store's. */
+    private boolean isChanging;
 
     /** A look-up under way: what changes meanwhile may have been found as it was before. */
     private static final class Look {
@@ -41,6 +43,16 @@ final class PinValues {
 
     PinValues(OrderedStore store) {
         this.store = store;
+    }
+
+    /** The value of one pin, from memory if it is remembered; null if there is no such pin. */
+    byte[] get(Cid cid) throws IOException {
+        synchronized (this) {
+            if (!isChanging && remembered.containsKey(cid)) {
+                return remembered.get(cid);
+            }
+        }
+        return get(List.of(cid)).get(0);
     }
 
     /** What is there under each of these, null = nothing. */
@@ -87,14 +99,21 @@ final class PinValues {
         return values;
     }
 
+    /** To be called before pins are changed. Until {@link #changed} or {@link #allChanged}, every read goes to the store. */
+    synchronized void changing() {
+        isChanging = true;
+    }
+
     /** To be called when these have been changed, before the next ones are. */
     synchronized void changed(Collection<Cid> cids) {
+        isChanging = false;
         cids.forEach(remembered::remove);
         looking.forEach(l -> l.changed.addAll(cids));
     }
 
     /** As {@link #changed}, for all there are. */
     synchronized void allChanged() {
+        isChanging = false;
         remembered.clear();
         looking.forEach(l -> l.allChanged = true);
     }

@@ -133,7 +133,7 @@ final class StoreState implements State, AutoCloseable {
     @Override
     public Optional<Pin> get(Cid cid) {
         try {
-            byte[] value = pins.get(List.of(cid)).get(0);
+            byte[] value = pins.get(cid);
             return value == null ? Optional.empty() : Optional.of(PinProto.decode(value, cid));
         } catch (IOException e) {
             throw internal("reading a pin", e);
@@ -176,6 +176,7 @@ final class StoreState implements State, AutoCloseable {
                 digest.add(collected.batch(), sum);
                 Standing moved = now.moved(position, now.count() + collected.growth());
                 try (OrderedStore.Snapshot before = collected.leavesStaleKeys() ? store.snapshot() : null) {
+                    pins.changing();
                     write(collected.batch(), records.isEmpty() ? moved : moved.withRecords(), sync);
                     feed.written(next);
                     digest.written(sum);
@@ -276,6 +277,7 @@ final class StoreState implements State, AutoCloseable {
             try {
                 // first and durably: whatever a crash leaves of the pins is not taken for a pinset, see load()
                 store.write(new WriteBatch().delete(Keys.STANDING).put(Keys.CLEARING, Index.NOTHING), true);
+                pins.changing();
                 empty();
                 pins.allChanged();
                 standing = Standing.EMPTY;
@@ -446,6 +448,7 @@ final class StoreState implements State, AutoCloseable {
         commit.run();
         try {
             feed.begin();
+            pins.changing();
             store.replace();
             pins.allChanged();
             standing = load();
@@ -458,6 +461,7 @@ final class StoreState implements State, AutoCloseable {
     @Override
     public void close() throws IOException {
         indexing.stop();
+        pins.changing();
         store.close();
     }
 
