@@ -29,7 +29,7 @@ public sealed interface ClaimChange {
         return ClaimChangeCodec.decode(bytes);
     }
 
-    /** Sets the CID's own claim. Requests for the CID stay. */
+    /** Sets the CID's own claim. Requests for the CID stay. Does nothing if the CID has a pin of another type. */
     record Put(Pin pin) implements ClaimChange {}
 
     /** Removes the pin with all its claims, and puts it into the trash. A part of sharded content stays while a root needs it. */
@@ -61,7 +61,7 @@ public sealed interface ClaimChange {
     /** Records that these parts belong to the set. It changes no pin, so an upload can do it before it pins the root. */
     record Link(ShardSet set, List<Cid> parts) implements ClaimChange {}
 
-    /** Pins the root of an upload whose parts are all linked. Does nothing if the upload's cluster DAG is no longer pinned. */
+    /** As {@link Put}, for the root of an upload whose parts are all linked. Does nothing if its cluster DAG is no longer pinned. */
     record Complete(Pin root) implements ClaimChange {}
 
     /** Gives a part the factors, expiry and place rule of the roots that need it. */

@@ -105,7 +105,7 @@ public final class ClaimEdit implements AutoCloseable {
         Pin before = pins.apply(pin.cid()).orElse(null);
         if (before == null) {
             ledger.create(underItsRoots(pin));
-        } else if (PinEdits.isPart(pin) || demand(before).isEmpty()) {
+        } else if (before.type() == pin.type()) {
             // the proposer refuses a direct pin of recursive content, but it may not have seen the recursive pin yet
             boolean isShallower = before.type() == PinType.DATA && before.maxDepth() < 0 && pin.maxDepth() == 0;
             Claims old = claims.load(before);
@@ -167,7 +167,9 @@ public final class ClaimEdit implements AutoCloseable {
     private void complete(Pin root) {
         ShardSet.of(root).filter(set -> pins.apply(set.dag()).isPresent()).ifPresent(set -> {
             put(root);
-            links.setFlags(set, ShardLinks.LINKED | ShardLinks.UPLOADED);
+            if (links.isInUse(set)) {
+                links.setFlags(set, ShardLinks.LINKED | ShardLinks.UPLOADED);
+            }
         });
     }
 

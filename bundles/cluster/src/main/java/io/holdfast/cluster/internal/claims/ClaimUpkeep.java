@@ -3,6 +3,7 @@ package io.holdfast.cluster.internal.claims;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.Pin;
+import io.holdfast.model.PinType;
 import io.holdfast.spi.claim.ClaimChange;
 import io.holdfast.spi.claim.Claims;
 import io.holdfast.spi.claim.ShardSet;
@@ -22,6 +23,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -50,6 +52,7 @@ public final class ClaimUpkeep {
     private final Clock clock;
     private final ThreadPoolExecutor worker = ClaimLog.worker("holdfast-claims");
     private final AtomicBoolean isLooking = new AtomicBoolean();
+    private final AtomicLong shardedWrites = new AtomicLong();
     // guarded by this: the run that has not begun yet, which all callers share
     private @Nullable CompletableFuture<Boolean> nextRun;
     private boolean mustKnowAllParts;
@@ -67,11 +70,20 @@ public final class ClaimUpkeep {
 
     public void applied(List<PinChange> changes) {
         survey.applied(changes);
+        if (changes.stream().anyMatch(change -> !change.isRemoval() && change.pin().type() != PinType.DATA)) {
+            shardedWrites.incrementAndGet();
+        }
+    }
+
+    /** A number that changes whenever a root or a part of sharded content may have been pinned. */
+    public long shardedWrites() {
+        return shardedWrites.get();
     }
 
     /** The pinset is another one. */
     public void replaced() {
         survey.forget();
+        shardedWrites.incrementAndGet();
     }
 
     /** Lets the parts follow the changes of their roots so far. Does not fail, because the leader finishes the work if this peer cannot. */

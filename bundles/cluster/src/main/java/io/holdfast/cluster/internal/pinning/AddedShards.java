@@ -125,6 +125,7 @@ final class AddedShards implements ShardPins {
         }
         return linked.thenCompose(v -> ShardedContent.each(parts, part -> done(stillPinned(part))))
                 .thenCompose(v -> retried(() -> pinning.log().commit(new ClaimChange.Complete(root)), RETRIES))
+                .thenCompose(v -> pinning.confirmType(root))
                 .thenCompose(v -> pinning.upkeep().settleParts());
     }
 

@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Changes by the thousand: judged by the rules and handed to the consensus by one thread, in the order in which they came, so many at a
@@ -81,11 +82,21 @@ public final class Bulk {
     }
 
     public CompletionStage<List<Optional<ClusterException>>> pin(List<Pin> pins) {
+        long shardedWrites = pinning.upkeep().shardedWrites();
         return change(pins, Pin::cid, () -> {
             Set<PeerId> members =
                     pins.stream().anyMatch(Bulk::isPlaced) ? Set.copyOf(consensus.<List<PeerId>>get(Consensus::peers)) : Set.of();
             return (pin, there) -> PinChange.put(pinning.ofLine(pin, there, members));
+        }).thenApply(answers -> {
+            // two types can only have met if sharded content is involved; other requests save a lookup for each pin
+            boolean isPlain = pinning.upkeep().shardedWrites() == shardedWrites && pins.stream().allMatch(p -> p.type() == PinType.DATA);
+            return isPlain ? answers
+                    : IntStream.range(0, pins.size()).mapToObj(i -> answers.get(i).or(() -> typeConflict(pins.get(i)))).toList();
         });
+    }
+
+    private Optional<ClusterException> typeConflict(Pin pin) {
+        return pinning.confirmType(pin).handle((v, e) -> Optional.ofNullable(e).map(ClusterException::of)).toCompletableFuture().join();
     }
 
     private static boolean isPlaced(Pin pin) {

@@ -94,11 +94,15 @@ final class PinRules {
         return others;
     }
 
-    private static void checkRepin(Pin pin, Pin existing) {
+    static void checkSameType(Pin pin, Pin existing) {
         if (pin.type() != existing.type()) {
             throw new ClusterException.Refused("cannot repin CID with different tracking method, clear state with pin rm to proceed. New: "
                     + pin.type().text() + ". Was: " + existing.type().text());
         }
+    }
+
+    private static void checkRepin(Pin pin, Pin existing) {
+        checkSameType(pin, existing);
         if (existing.maxDepth() < 0 && pin.maxDepth() == 0) {
             throw new ClusterException.Refused("cannot repin a CID which is already pinned in recursive mode "
                     + "(new pin is pinned as direct). Unpin it first.");

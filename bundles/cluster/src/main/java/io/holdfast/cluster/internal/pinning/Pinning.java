@@ -107,7 +107,14 @@ public final class Pinning {
 
     /** Commits this pin as the own claim of its CID. */
     CompletionStage<Pin> submit(Pin pin) {
-        return largePins.holding(pin, () -> timed(consensus.call(c -> ClaimLog.pin(c, pin))));
+        return largePins.holding(pin, () -> timed(consensus.call(c -> ClaimLog.pin(c, pin))).thenCompose(v -> confirmType(pin)));
+    }
+
+    /** Fails if this committed pin had no effect, because a pin of another type came first that this peer had not seen. */
+    CompletionStage<Void> confirmType(Pin pin) {
+        return find(pin.cid()).exceptionally(e -> {
+            throw new ClusterException.Indeterminate("the pin was committed, but cannot be read back: " + ClusterException.of(e).getMessage(), e);
+        }).thenAccept(present -> present.ifPresent(other -> PinRules.checkSameType(pin, other)));
     }
 
     /** As {@link PinRules#prepare}. */

@@ -246,6 +246,34 @@ class SharedShardsTest {
     }
 
     @Test
+    void aPlainPinThatHasNotSeenTheRootIsRefused() {
+        Pin plain = Pin.of(ONE, SINGLE.withMode(PinMode.DIRECT));
+        Runnable rootComesFirst = () -> lines(ONE, SINGLE, OF_ONE).forEach(line -> get(ClaimLog.pin(peer, line)));
+        store(OF_ONE);
+        peer.interloper = rootComesFirst;
+        assertThatThrownBy(() -> get(peer.core.pin(plain))).hasMessageContaining("different tracking method");
+        assertThat(peer.stored(ONE).type()).isEqualTo(PinType.META);
+        get(peer.core.unpin(ONE));
+
+        peer.interloper = rootComesFirst;
+        assertThat(get(peer.core.pinAll(List.of(plain))).get(0).orElseThrow()).hasMessageContaining("different tracking method");
+        assertThat(shards()).containsExactly(OF_ONE);
+    }
+
+    @Test
+    void anUploadThatHasNotSeenThePlainPinIsRefused() {
+        peer.fails = change -> {
+            if (change instanceof ClaimChange.Complete complete) {
+                get(ClaimLog.pin(peer, Pin.of(complete.root().cid(), SINGLE)));
+            }
+            return false;
+        };
+        assertThatThrownBy(() -> add(600_000)).hasMessageContaining("different tracking method");
+        until("its parts have gone", () -> peer.state.count() == 1);
+        assertThat(pins(PinType.DATA)).hasSize(1);
+    }
+
+    @Test
     void aRepeatedAddReplacesTheFormerShards() {
         Cid root = add(600_000);
         List<Cid> former = shards();

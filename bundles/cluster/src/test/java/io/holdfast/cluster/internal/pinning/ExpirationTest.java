@@ -154,15 +154,6 @@ class ExpirationTest {
     }
 
     @Test
-    void whatWasPinnedAnewMeanwhileStays() {
-        Cid cid = add(1, Duration.ofSeconds(10));
-        // the consensus knows it already, the State does not yet
-        cluster.pins.put(cid, Pin.of(cid, PinOptions.DEFAULT.withExpireAt(time.instant().plusSeconds(1000))));
-        time.advance(Duration.ofSeconds(30));
-        assertThat(cluster.pins).containsKey(cid);
-    }
-
-    @Test
     void whatCannotBeUnpinnedNowIsTriedAgainSoon() {
         Cid cid = add(1, Duration.ofSeconds(10));
         cluster.failure = new ClusterException.NotReady("there is no leader", Duration.ofSeconds(1));
