@@ -4,7 +4,6 @@ import io.holdfast.cluster.internal.listing.CatFeed;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
-import io.holdfast.spi.copy.CopyKeeper;
 import io.holdfast.spi.copy.DamageReporter;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.part.Part;
@@ -22,7 +21,7 @@ final class Paths {
 
     Paths(PeerId self, Parts parts, Clock clock) {
         this.ipfs = parts.part(IpfsConnector.class);
-        this.damage = new DamageReporter(parts.part(CopyKeeper.class), self, clock);
+        this.damage = new DamageReporter(parts, self, clock);
     }
 
     /** The CID at the end; a CID alone, or right after {@code /ipfs/} or {@code /ipld/}, needs no daemon. */

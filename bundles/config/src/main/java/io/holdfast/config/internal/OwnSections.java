@@ -78,7 +78,7 @@ final class OwnSections {
         return Section.of("holdfast.keeper", "HOLDFAST_KEEPER_",
                 Key.duration("scrub_interval", "720h0m0s", Rule.DURATION),
                 Key.of("scrub_rate", Kind.TEXT, "32MiB", Rule.RATE),
-                Key.duration("retention", "0s", Rule.DURATION));
+                Key.duration("retention", "0s", Rule.RETENTION));
     }
 
     private static Section bitswap() {

@@ -20,6 +20,8 @@ record Rule(String expected, Predicate<Object> holds) {
     private static final long MIN_RATE = 1_000_000;
     static final Rule ANY = new Rule("", v -> true);
     static final Rule POSITIVE_DURATION = new Rule("a duration above 0s", v -> duration(v).compareTo(Duration.ZERO) > 0);
+    static final Rule RETENTION = new Rule("a duration from 0s to 168h, the time that the trash keeps a pin",
+            v -> !duration(v).isNegative() && duration(v).compareTo(Duration.ofDays(7)) <= 0);
     static final Rule DURATION = new Rule("a duration from 0s", v -> !duration(v).isNegative());
     static final Rule ADDRESS = new Rule("a multiaddress", v -> address((String) v));
     /** Where a kubo's RPC can be reached. */

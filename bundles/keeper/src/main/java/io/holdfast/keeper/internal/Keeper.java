@@ -16,20 +16,20 @@ import io.holdfast.keeper.internal.release.ProofCollector;
 import io.holdfast.keeper.internal.release.ReleaseAttempts;
 import io.holdfast.keeper.internal.release.ReleasePolicy;
 import io.holdfast.keeper.internal.release.ReleaseQueue;
+import io.holdfast.keeper.internal.release.ShardProofs;
 import io.holdfast.keeper.internal.rpc.KeeperMethods;
 import io.holdfast.keeper.internal.rpc.KeeperRpc;
 import io.holdfast.keeper.internal.store.CopyStore;
 import io.holdfast.keeper.internal.verify.DaemonRecheck;
 import io.holdfast.keeper.internal.verify.DamageLog;
+import io.holdfast.keeper.internal.verify.PinVerification;
 import io.holdfast.keeper.internal.verify.RepairRetries;
 import io.holdfast.keeper.internal.verify.Scrubber;
 import io.holdfast.keeper.internal.verify.TrackerWatch;
 import io.holdfast.keeper.internal.verify.Verifier;
 import io.holdfast.model.Cid;
-import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
-import io.holdfast.model.PinType;
 import io.holdfast.spi.copy.ConnectorGuard;
 import io.holdfast.spi.copy.CopyKeeper;
 import io.holdfast.spi.copy.CopyState;
@@ -105,7 +105,7 @@ public final class Keeper implements CopyKeeper, RpcEndpoint, EventListener, Met
         verifier = new Verifier(context, damages);
         ReleasePolicy policy = new ReleasePolicy(context.peer(), loop, catchUp, () -> setup.config().get().retention(),
                 store.kept().count() > 0);
-        ReleaseAttempts attempts = new ReleaseAttempts(context, policy, new ProofCollector(context, rpc));
+        ReleaseAttempts attempts = new ReleaseAttempts(context, policy, new ShardProofs(context, policy, new ProofCollector(context, rpc)));
         queue = new ReleaseQueue(context, attempts);
         gate = new ConnectorGate(context, policy, queue, verifier);
         handOver = new HandOver(context, policy, queue, catchUp);
@@ -131,7 +131,7 @@ public final class Keeper implements CopyKeeper, RpcEndpoint, EventListener, Met
         rpc.serve(KeeperMethods.DAMAGED, page -> completedFuture(reports.damaged(page)));
         rpc.serve(KeeperMethods.KEPT, page -> completedFuture(reports.kept(page)));
         rpc.serve(KeeperMethods.STATUS, none -> completedFuture(reports.status()));
-        rpc.serve(KeeperMethods.VERIFY, this::verifyHere);
+        rpc.serve(KeeperMethods.VERIFY, new PinVerification(context, verifier)::verify);
         rpc.serve(KeeperMethods.SCRUB, none -> done(scrubber::start));
         rpc.serve(KeeperMethods.RELEASE, selection -> forced.force(selection.cid()));
         rpc.serve(KeeperMethods.PURGE, none -> forced.purge());
@@ -140,15 +140,6 @@ public final class Keeper implements CopyKeeper, RpcEndpoint, EventListener, Met
     private static CompletionStage<Boolean> done(Runnable work) {
         work.run();
         return completedFuture(true);
-    }
-
-    private CompletionStage<CopyState> verifyHere(Cid cid) {
-        Pin pin = context.peer().pin(cid);
-        if (pin == null) {
-            throw new ClusterException.NotFound("pin is not part of the pinset");
-        }
-        return pin.type() == PinType.META ? completedFuture(CopyState.unknown(cid))
-                : verifier.verify(pin).thenApply(result -> context.store().state(cid));
     }
 
     /** Begins to work. */

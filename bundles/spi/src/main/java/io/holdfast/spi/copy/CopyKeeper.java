@@ -40,7 +40,8 @@ public interface CopyKeeper {
 
     /**
      * Reads the peer's copy and checks each block. Damage revokes the status {@code pinned} and starts a repair. Completes with the new
-     * record; nothing is recorded if the peer has no copy. Fails with {@code NotFound} if the CID is not in the pinset.
+     * record; nothing is recorded if the peer has no copy. For a sharded root, it verifies the parts on this peer and
+     * returns their sum. Fails with {@code NotFound} if the CID is not in the pinset.
      */
     CompletionStage<CopyState> verify(PeerId peer, Cid cid);
 

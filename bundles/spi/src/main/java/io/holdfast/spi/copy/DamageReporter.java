@@ -4,7 +4,10 @@ import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.Multihash;
 import io.holdfast.model.PeerId;
+import io.holdfast.model.PinType;
 import io.holdfast.spi.part.Part;
+import io.holdfast.spi.part.Parts;
+import io.holdfast.spi.state.State;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -32,6 +35,7 @@ public final class DamageReporter {
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     private final Part<CopyKeeper> keeper;
+    private final Part<State> state;
     private final PeerId self;
     private final InstantSource clock;
     private final Set<Cid> running = new HashSet<>();
@@ -39,8 +43,9 @@ public final class DamageReporter {
     private final Map<Cid, Instant> recent = new LinkedHashMap<>();
 
     /** Creates a reporter for this peer's own copies. */
-    public DamageReporter(Part<CopyKeeper> keeper, PeerId self, InstantSource clock) {
-        this.keeper = keeper;
+    public DamageReporter(Parts parts, PeerId self, InstantSource clock) {
+        this.keeper = parts.part(CopyKeeper.class);
+        this.state = parts.part(State.class);
         this.self = self;
         this.clock = clock;
     }
@@ -50,11 +55,18 @@ public final class DamageReporter {
         if (root.size() <= MAX_CID_BYTES && begin(root)) {
             verify(root).exceptionallyCompose(e -> isUnpinned(e) && hasVersion0(root)
                     ? verify(root.version() == 0 ? root.toV1() : Cid.v0(root.multihash().digest()))
-                    : CompletableFuture.failedFuture(e)).whenComplete((state, e) -> end(root));
+                    : CompletableFuture.failedFuture(e)).whenComplete((copy, e) -> end(root));
         }
     }
 
+    /** A peer lacks most blocks of sharded content, so a miss there is no evidence. */
     private CompletionStage<CopyState> verify(Cid cid) {
+        return state.call(s -> CompletableFuture.completedFuture(s.get(cid).filter(pin -> pin.type() == PinType.META).isPresent()))
+                .exceptionally(e -> false)
+                .thenCompose(isSharded -> isSharded ? CompletableFuture.completedFuture(CopyState.unknown(cid)) : verifyCopy(cid));
+    }
+
+    private CompletionStage<CopyState> verifyCopy(Cid cid) {
         return keeper.call(k -> k.states(self, List.of(cid))).thenCompose(known -> known.get(0).damage().isEmpty()
                 ? keeper.call(k -> k.verify(self, cid))
                 : CompletableFuture.completedFuture(known.get(0)));

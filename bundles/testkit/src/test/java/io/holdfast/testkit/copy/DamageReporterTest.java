@@ -35,7 +35,7 @@ class DamageReporterTest {
     };
     private Instant now = Instant.EPOCH;
     private final DamageReporter reporter =
-            new DamageReporter(new TestParts().with(CopyKeeper.class, keeper).part(CopyKeeper.class), TestNode.PEER, () -> now);
+            new DamageReporter(new TestParts().with(CopyKeeper.class, keeper), TestNode.PEER, () -> now);
 
     @Test
     void verifiesARootAgainOnlyAfterAPause() {

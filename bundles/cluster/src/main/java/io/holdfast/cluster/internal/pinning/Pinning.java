@@ -113,7 +113,8 @@ public final class Pinning {
     /** Fails if this committed pin had no effect, because a pin of another type came first that this peer had not seen. */
     CompletionStage<Void> confirmType(Pin pin) {
         return find(pin.cid()).exceptionally(e -> {
-            throw new ClusterException.Indeterminate("the pin was committed, but cannot be read back: " + ClusterException.of(e).getMessage(), e);
+            throw new ClusterException.Indeterminate(
+                    "the pin was committed, but cannot be read back: " + ClusterException.of(e).getMessage(), e);
         }).thenAccept(present -> present.ifPresent(other -> PinRules.checkSameType(pin, other)));
     }
 

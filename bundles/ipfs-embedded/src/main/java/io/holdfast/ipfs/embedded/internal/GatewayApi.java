@@ -6,7 +6,6 @@ import io.holdfast.model.Cid;
 import io.holdfast.model.GoDuration;
 import io.holdfast.model.SteadyClock;
 import io.holdfast.spi.api.Api;
-import io.holdfast.spi.copy.CopyKeeper;
 import io.holdfast.spi.copy.DamageReporter;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.node.Node;
@@ -39,7 +38,7 @@ public final class GatewayApi implements Api {
     @Activate
     public GatewayApi(@Reference Node node, @Reference Parts parts) {
         Part<IpfsConnector> ipfs = parts.part(IpfsConnector.class);
-        DamageReporter damage = new DamageReporter(parts.part(CopyKeeper.class), node.id(), new SteadyClock());
+        DamageReporter damage = new DamageReporter(parts, node.id(), new SteadyClock());
         gateway = new Gateway(new GatewayContent() {
             @Override
             public CompletionStage<ByteBuffer> get(Cid cid) {

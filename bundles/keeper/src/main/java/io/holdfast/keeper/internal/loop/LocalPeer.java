@@ -58,7 +58,7 @@ public record LocalPeer(PeerId id, Part<State> state, Part<Consensus> consensus,
     public static Pin slim(Pin pin) {
         PinOptions options = pin.options();
         return new Pin(pin.cid(), PinOptions.DEFAULT.withReplication(options.replicationMin(), options.replicationMax())
-                .withMode(options.mode()), pin.type(), pin.allocations(), pin.maxDepth(), null, pin.timestamp());
+                .withMode(options.mode()), pin.type(), pin.allocations(), pin.maxDepth(), pin.reference(), pin.timestamp());
     }
 
     /** Whether the pin asks for a copy on this peer. */

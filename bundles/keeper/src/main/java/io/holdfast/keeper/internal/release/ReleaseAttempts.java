@@ -44,9 +44,9 @@ public final class ReleaseAttempts {
     private final CopyStore store;
     private final CidActivity activity;
     private final ReleasePolicy policy;
-    private final ProofCollector proofs;
+    private final ShardProofs proofs;
 
-    public ReleaseAttempts(KeeperContext context, ReleasePolicy policy, ProofCollector proofs) {
+    public ReleaseAttempts(KeeperContext context, ReleasePolicy policy, ShardProofs proofs) {
         this.peer = context.peer();
         this.loop = context.loop();
         this.store = context.store();
@@ -195,10 +195,10 @@ public final class ReleaseAttempts {
     }
 
     private static String explain(Verdict.Prove demand, String lack) {
-        String copies = demand.needed() + (demand.needed() == 1 ? " confirmed copy" : " confirmed copies");
         if (demand.reason() == KeepReason.REPLACED) {
-            return "it was replaced by " + demand.pin().cid() + ", which needs " + copies + ": " + lack;
+            return "it was replaced by " + demand.pin().cid() + ", which lacks confirmed copies: " + lack;
         }
+        String copies = demand.needed() + (demand.needed() == 1 ? " confirmed copy" : " confirmed copies");
         return (demand.reason() == KeepReason.LEAVING ? "this peer is leaving, and the pin needs " : "the pin needs ") + copies
                 + " on other peers: " + lack;
     }

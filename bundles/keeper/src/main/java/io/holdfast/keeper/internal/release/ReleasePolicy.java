@@ -120,7 +120,7 @@ public final class ReleasePolicy {
                 : new Verdict.Needed();
     }
 
-    private Verdict byOthers(KeepReason reason, Pin pin) {
+    private Verdict.Prove byOthers(KeepReason reason, Pin pin) {
         return proof(reason, pin, holders(pin).stream().filter(holder -> !holder.equals(peer.id())).toList());
     }
 
@@ -128,7 +128,7 @@ public final class ReleasePolicy {
         return pin.everywhere() ? peer.askConsensus(Consensus::peers) : Objects.requireNonNullElse(pin.allocations(), List.of());
     }
 
-    private static Verdict proof(KeepReason reason, Pin pin, List<PeerId> peers) {
+    private static Verdict.Prove proof(KeepReason reason, Pin pin, List<PeerId> peers) {
         return new Verdict.Prove(reason, pin, peers, Math.max(1, Math.min(pin.options().replicationMin(), peers.size())));
     }
 
@@ -150,7 +150,7 @@ public final class ReleasePolicy {
         for (Cid next = first; next != null && seen.add(next);) {
             Pin successor = peer.pin(next);
             if (successor != null) {
-                return successor.type() == PinType.META ? retained(removed) : bySuccessor(successor);
+                return bySuccessor(successor);
             }
             if (seen.size() == MAX_REPLACEMENTS) {
                 return new Verdict.Wait(KeepReason.REPLACED, "it was replaced more than " + MAX_REPLACEMENTS + " times in a row", 0);
@@ -161,7 +161,8 @@ public final class ReleasePolicy {
         return retained(removed);
     }
 
-    private Verdict bySuccessor(Pin successor) {
+    /** The proof that a successor, or a shard of one, has its copies. */
+    Verdict.Prove bySuccessor(Pin successor) {
         if (isLeaving) {
             return byOthers(KeepReason.REPLACED, successor);
         }
