@@ -48,6 +48,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.osgi.service.component.annotations.Activate;
@@ -69,6 +70,8 @@ public final class PlacementService implements Placement, Informer, PinsetListen
     private static final Logger LOG = LoggerFactory.getLogger(PlacementService.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(250);
+    /** 20 seconds: a peer repeats its metrics within that time, so one lost message does not look like a cancellation. */
+    private static final int LOOKS_UNTIL_CANCELLED = 80;
     private static final Duration LIFETIME = Duration.ofSeconds(30);
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
@@ -225,19 +228,33 @@ public final class PlacementService implements Placement, Informer, PinsetListen
         return consensus.call(c -> c.rmPeer(peer));
     }
 
-    /** Completes when it is no member any more; fails when this part stops before. */
+    /** Completes when it is no member any more; fails if the removal is cancelled, or if this part stops before. */
     private CompletionStage<Void> gone(PeerId peer) {
         CompletableFuture<Void> gone = new CompletableFuture<>();
         leaving.add(gone);
+        AtomicInteger looksWhileStaying = new AtomicInteger();
         Future<?> looks = timer.scheduleWithFixedDelay(() -> {
             if (isGone(peer)) {
                 gone.complete(null);
+            } else if (!saysItStays(peer)) {
+                looksWhileStaying.set(0);
+            } else if (looksWhileStaying.incrementAndGet() == LOOKS_UNTIL_CANCELLED) {
+                gone.completeExceptionally(new ClusterException.Refused("the removal of " + peer + " was cancelled"));
             }
         }, 0, LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
         return gone.whenComplete((v, e) -> {
             looks.cancel(false);
             leaving.remove(gone);
         });
+    }
+
+    private boolean saysItStays(PeerId peer) {
+        try {
+            PeerView view = allocations.members().get(peer);
+            return view != null && !view.isAway() && !view.isLeaving();
+        } catch (ClusterException e) {
+            return false;
+        }
     }
 
     private boolean isGone(PeerId peer) {
