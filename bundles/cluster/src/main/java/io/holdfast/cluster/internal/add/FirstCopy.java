@@ -31,6 +31,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -92,8 +93,8 @@ public final class FirstCopy {
             }
             List<PeerId> old = calls.entrySet().stream().filter(call -> !call.getValue().isCompletedExceptionally()).map(Map.Entry::getKey)
                     .toList();
-            return commit.get().thenCompose(
-                    result -> awaitPinned(pin.cid(), old, clock.instant().plus(OLD_PEER_LIMIT)).thenApply(pinned -> result));
+            return commit.get().thenCompose(result -> andAllocated(pin.cid(), old)
+                    .thenCompose(all -> awaitPinned(pin.cid(), all, clock.instant().plus(OLD_PEER_LIMIT))).thenApply(pinned -> result));
         });
         committed.handle((result, e) -> e == null).thenCompose(this::position).thenAccept(position -> calls
                 .forEach((peer, call) -> call.whenComplete((any, e) -> keeper.call(k -> k.settle(peer, pin.cid(), add, position)))));
@@ -135,6 +136,12 @@ public final class FirstCopy {
             }
             return result;
         });
+    }
+
+    /** Content that was pinned already may have stayed on its earlier holders. */
+    private CompletionStage<List<PeerId>> andAllocated(Cid cid, List<PeerId> holders) {
+        return state.call(s -> completedFuture(s.get(cid).map(Pin::allocations).orElse(List.of())))
+                .thenApply(allocated -> Stream.concat(holders.stream(), allocated.stream()).distinct().toList());
     }
 
     /** A member of an older version pins only what is in the pinset, so the add waits for its tracker after the commit. */

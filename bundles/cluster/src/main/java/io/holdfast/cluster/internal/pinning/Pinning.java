@@ -39,7 +39,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** What changes the pinset: the rules, then the consensus. A follower changes nothing. Source: IPFS Cluster 1.1.6, cluster.go. */
 public final class Pinning {
@@ -287,7 +286,7 @@ public final class Pinning {
         return additions.begin(params, like,
                 (root, without) -> params.noPin() ? CompletableFuture.completedFuture(without) : like.thenCompose(to -> {
                     List<PeerId> holders = withStandIns(to, without);
-                    return pinAt(root, options, holders).thenApply(pin -> pending(to, holders, without));
+                    return pinAt(root, options, holders, !params.noCopy()).thenApply(pin -> pending(to, holders, without));
                 }), output);
     }
 
@@ -315,14 +314,20 @@ public final class Pinning {
     private Pin here(Pin pin) {
         List<PeerId> to = pin.allocations();
         boolean asked = pin.options().userAllocations() != null && !pin.options().userAllocations().isEmpty();
-        return to.isEmpty() || to.contains(self) || asked ? pin
-                : pin.withAllocations(Stream.concat(to.stream().limit(to.size() - 1L), Stream.of(self)).toList());
+        return to.isEmpty() || to.contains(self) || asked ? pin : allocations.including(pin, self);
     }
 
-    /** Pins what has just been given to these peers. */
-    private CompletionStage<Pin> pinAt(Cid root, PinOptions options, List<PeerId> peers) {
-        return find(root).thenCompose(existing -> submit(
-                PinRules.prepare(Pin.of(root, options), existing.orElse(null), config.get(), clock.instant()).withAllocations(peers)));
+    /**
+     * Pins what has just been given to these peers.
+     *
+     * @param mayKeepHolders whether the holders of an existing pin come before these peers
+     */
+    private CompletionStage<Pin> pinAt(Cid root, PinOptions options, List<PeerId> peers, boolean mayKeepHolders) {
+        return find(root).thenCompose(found -> {
+            Pin existing = found.orElse(null);
+            Pin pin = prepared(Pin.of(root, options), existing).withAllocations(peers);
+            return allocations.keepHolders(pin, mayKeepHolders ? existing : null);
+        }).thenCompose(this::submit);
     }
 
     /** The shards of uploads that this peer has begun. */

@@ -88,6 +88,31 @@ public final class Allocations {
         });
     }
 
+    /**
+     * The allocations of content that was added again. Its holders stay unless they lack their copy, so an add moves nothing needlessly.
+     *
+     * @param pin      allocated to the peers that the add has chosen
+     * @param existing the pin that is there already; null = none
+     */
+    public CompletionStage<Pin> keepHolders(Pin pin, @Nullable Pin existing) {
+        if (existing == null || existing.everywhere() || pin.everywhere()) {
+            return CompletableFuture.completedFuture(pin);
+        }
+        Members members = roster.now();
+        List<PeerId> held = held(pin, existing, members);
+        List<PeerId> others = held.stream().filter(p -> !pin.allocations().contains(p)).toList();
+        return ask(others, existing.cid(), members).thenApply(found -> pin.withAllocations(
+                judge(members, placer -> placer.merge(pin, held, p -> found.getOrDefault(p, Copy.UNKNOWN)))));
+    }
+
+    /** The pin with this peer in the place of one of its allocations: of one in the same region, or else of the last one. */
+    public Pin including(Pin pin, PeerId peer) {
+        List<PeerId> to = new ArrayList<>(pin.allocations());
+        to.remove(judge(roster.now(), placer -> placer.closest(pin.allocations(), peer)));
+        to.add(peer);
+        return pin.withAllocations(to);
+    }
+
     /** The copies of those of these peers that are there. */
     private CompletionStage<Map<PeerId, Copy>> ask(List<PeerId> peers, Cid cid, Members members) {
         Map<PeerId, Copy> found = new ConcurrentHashMap<>();

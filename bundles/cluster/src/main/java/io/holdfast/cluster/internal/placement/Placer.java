@@ -132,6 +132,28 @@ public final class Placer {
         return holders.stream().filter(kept::contains).toList();
     }
 
+    /**
+     * Chooses among the peers that have just got a pin's blocks and its earlier holders. First come the new peers that the request names,
+     * then the earlier holders that may have a good copy, then the other new peers.
+     *
+     * @param pin allocated to the new peers
+     */
+    List<PeerId> merge(Pin pin, List<PeerId> held, Function<PeerId, Copy> copies) {
+        Function<PeerId, Copy> known = p -> pin.allocations().contains(p) ? Copy.THERE : copies.apply(p);
+        List<PeerId> kept = holders(pin, held).stream().filter(p -> known.apply(p).compareTo(Copy.UNKNOWN) <= 0).toList();
+        List<PeerId> first = Stream.concat(pin.allocations().stream().filter(asked(pin)::contains), best(pin, kept, known).stream())
+                .distinct().limit(pin.options().replicationMax()).toList();
+        List<PeerId> rest = pin.allocations().stream().filter(p -> !first.contains(p)).toList();
+        return Stream.concat(first.stream(), regions.pick(rest, first, pin.allocations().size() - first.size()).stream()).toList();
+    }
+
+    /** The last one of the holders that share the most of their region with this peer. */
+    PeerId closest(List<PeerId> holders, PeerId peer) {
+        List<PeerId> lastFirst = new ArrayList<>(holders);
+        Collections.reverse(lastFirst);
+        return Collections.max(lastFirst, regions.apartFrom(List.of(peer)));
+    }
+
     /** Why this member gets no new pins, whatever they are; empty = it does. */
     public String refusal(PeerView peer) {
         return objection(peer, PlaceRule.parse(""));

@@ -149,6 +149,33 @@ class HolderChoiceTest {
         assertThat(place(pin(3), pin(1, EU1))).containsExactly(EU1, US1, EU2);
     }
 
+    private List<PeerId> addAgain(Pin sent, Pin existing) {
+        return allocations.keepHolders(sent, existing).toCompletableFuture().join().allocations();
+    }
+
+    @Test
+    void contentThatIsAddedAgainStaysOnItsHolders() {
+        reboot(US1);
+
+        assertThat(addAgain(pin(2, EU1, US2), pin(2, EU2, US1))).containsExactly(EU2, US1);
+        assertThat(addAgain(pin(2, EU1, US2), pin(1, EU2))).containsExactly(EU2, US2);
+        assertThat(addAgain(pin(1, EU1), pin(2, US1, EU2))).containsExactly(EU2);
+    }
+
+    @Test
+    void aHolderWithoutItsCopyGivesWayToThePeerThatGotTheBlocks() {
+        copies.put(US1, Copy.COMING);
+
+        assertThat(addAgain(pin(2, EU1, US2), pin(2, EU2, US1))).containsExactly(EU2, US2);
+        assertThat(addAgain(pin(1, US1), pin(1, US1))).containsExactly(US1);
+    }
+
+    @Test
+    void aLocalAddTakesThePlaceOfThePeerInItsRegion() {
+        assertThat(allocations.including(pin(2, EU2, US1), EU1).allocations()).containsExactly(US1, EU1);
+        assertThat(allocations.including(pin(2, US2, US1), EU1).allocations()).containsExactly(US2, EU1);
+    }
+
     @Test
     void aMoveIntoTheRegionOfAnotherCopyIsRecognised() {
         boolean toOtherRegion = allocations.judge(allocations.members(), placer -> placer.crowds(pin(2, EU1, US1), US1, EU2));
