@@ -97,7 +97,7 @@ public final class Keeper implements CopyKeeper, RpcEndpoint, EventListener, Met
     public Keeper(Setup setup) {
         loop = new KeeperLoop(setup.thread(), setup.clock());
         CopyStore store = new CopyStore(setup.stores());
-        context = new KeeperContext(LocalPeer.of(setup.self(), setup.parts()), loop, store, new CidActivity(loop));
+        context = new KeeperContext(LocalPeer.of(setup.self(), setup.parts()), loop, store, new CidActivity(loop, store.doubts()));
         rpc = new KeeperRpc(setup.self(), loop, setup.network());
         catchUp = new CatchUp(context.peer(), loop);
         damages = new DamageLog(context, setup.events());

@@ -120,6 +120,20 @@ class ReleaseTest {
     }
 
     @Test
+    void aRestartDoesNotEndTheDoubtAboutAFailedUnpin() {
+        b.hold(X);
+        b.daemon.away(true);
+        assertThat(b.guarded.unpin(cid(X))).isCompletedExceptionally();
+        b.daemon.away(false);
+        cluster.pass(Duration.ofSeconds(2));
+        b.restart();
+        moveFromA(b);
+        assertThat(a.record(X).keptFor()).contains("an earlier unpin");
+        cluster.pass(Duration.ofMinutes(3));
+        assertThat(a.holds(X)).isFalse();
+    }
+
+    @Test
     void aPeerOfAnOlderVersionConfirmsWithItsStatus() {
         b.isOld = true;
         moveFromA(b);

@@ -2,9 +2,11 @@ package io.holdfast.keeper.internal.loop;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.holdfast.keeper.internal.store.CopyTable;
 import io.holdfast.model.Cid;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +31,7 @@ public final class CidActivity {
     private final Map<Cid, CompletableFuture<Void>> unpins = new HashMap<>();
     /** When each doubt ends, the earliest first. */
     private final Map<Cid, Long> doubts = new LinkedHashMap<>();
+    private final CopyTable<Long> storedDoubts;
     private long allInDoubtUntil;
 
     /** What a watch is for. */
@@ -62,8 +65,12 @@ public final class CidActivity {
         }
     }
 
-    public CidActivity(KeeperLoop loop) {
+    /** @param storedDoubts carries the doubts over a restart, which the daemon and its pending unpins may outlive */
+    public CidActivity(KeeperLoop loop, CopyTable<Long> storedDoubts) {
         this.loop = loop;
+        this.storedDoubts = storedDoubts;
+        storedDoubts.after(null, MAX_DOUBTS).stream().sorted(Comparator.comparing(CopyTable.Row::value))
+                .forEach(row -> doubts.put(row.cid(), Math.min(row.value(), loop.now() + DOUBT_MILLIS)));
     }
 
     /** The watch is void from the start if an unpin of the CID is running. */
@@ -118,6 +125,7 @@ public final class CidActivity {
             doubts.remove(cid);
             if (doubts.size() < MAX_DOUBTS) {
                 doubts.put(cid, until);
+                loop.run(() -> storedDoubts.set(cid, until));
             } else {
                 allInDoubtUntil = until;
             }
@@ -134,6 +142,7 @@ public final class CidActivity {
         long now = loop.now();
         List<Cid> over = doubts.entrySet().stream().takeWhile(doubt -> doubt.getValue() <= now).map(Map.Entry::getKey).toList();
         over.forEach(doubts::remove);
+        over.forEach(cid -> loop.run(() -> storedDoubts.set(cid, null)));
         return over;
     }
 }

@@ -23,6 +23,7 @@ public final class CopyStore implements AutoCloseable {
     private final CopyTable<Damage> damaged;
     private final CopyTable<Damage> suspect;
     private final CopyTable<LastVerification> verified;
+    private final CopyTable<Long> doubts;
 
     /** Opens the store. */
     public CopyStore(OrderedStores stores) {
@@ -31,12 +32,13 @@ public final class CopyStore implements AutoCloseable {
         damaged = new CopyTable<>(database, 'd', Damage::write, Damage::read);
         suspect = new CopyTable<>(database, 's', Damage::write, Damage::read);
         verified = new CopyTable<>(database, 'v', LastVerification::write, LastVerification::read);
+        doubts = new CopyTable<>(database, 'u', (until, out) -> out.signed(until), MsgpackReader::signed);
         load();
     }
 
     private void load() {
         kept.load();
-        List.of(damaged, suspect, verified).forEach(CopyTable::load);
+        List.of(damaged, suspect, verified, doubts).forEach(CopyTable::load);
     }
 
     public KeptCopies kept() {
@@ -54,6 +56,11 @@ public final class CopyStore implements AutoCloseable {
 
     public CopyTable<LastVerification> verified() {
         return verified;
+    }
+
+    /** The unpins that have failed, each with the time until which the daemon may still carry it out. */
+    public CopyTable<Long> doubts() {
+        return doubts;
     }
 
     /** Whether the blocks of this CID must be checked before they count as a copy. */
