@@ -20,6 +20,7 @@
     <module>benchmarks</module>
     <module>chaos</module>
     <module>fuzz</module>
+    <module>simulation</module>
   </modules>
 
   <properties>
