@@ -82,11 +82,11 @@ public final class AddProtection {
         }
         shield(cid, add);
         CompletableFuture<Void> unpin = context.activity().claim(cid);
-        CompletionStage<Boolean> done = (unpin == null ? pin(daemon, pin, add)
-                : unpin.thenComposeAsync(ended -> pin(daemon, pin, add), loop))
-                .thenRunAsync(() -> shield(cid, add), loop)
-                // a task of its own, so that adds which end together share one sync
-                .thenRunAsync(context.store()::sync, loop).thenApply(synced -> true);
+        // The record is durable before the pin is, or a power cut would leave a pin that nobody removes. The sync is a task of its own,
+        // so that adds which end together share it.
+        CompletionStage<Boolean> done = (unpin == null ? CompletableFuture.<Void>completedFuture(null) : unpin)
+                .thenRunAsync(context.store()::sync, loop).thenCompose(synced -> pin(daemon, pin, add))
+                .thenRunAsync(() -> shield(cid, add), loop).thenApply(shielded -> true);
         loop.when(done, failure -> {
             if (failure != null) {
                 settle(cid, add, 0);
