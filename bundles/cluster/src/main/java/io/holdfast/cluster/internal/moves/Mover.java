@@ -156,7 +156,15 @@ final class Mover {
         PeerId to = others.size() >= pin.options().replicationMax() ? others.get(others.size() - 1)
                 : allocations.replacement(pin, from, failures.andHolders(pin, config.get().repinDelay()), members);
         if (to == null) {
-            return others.isEmpty() || allocations.judge(members, placer -> placer.isAnotherThinkable(pin)) ? Way.WAITS : Way.STAYS;
+            if (others.isEmpty() || allocations.judge(members, placer -> placer.isAnotherThinkable(pin))) {
+                return Way.WAITS;
+            }
+            if (members.get(from) != null) {
+                return Way.STAYS;
+            }
+            // a former member never confirms a copy, so its allocation would keep others from releasing theirs
+            steps.add(change(MoveMark.end(pin, from)));
+            return Way.MOVES;
         }
         steps.add(change(new MoveMark(from, false).begin(pin, to)));
         return Way.MOVES;
