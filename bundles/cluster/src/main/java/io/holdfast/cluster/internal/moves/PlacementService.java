@@ -201,6 +201,12 @@ public final class PlacementService implements Placement, Informer, PinsetListen
 
     @Override
     public CompletionStage<Void> leave(PeerId peer) {
+        // a peer that lags or has just joined does not know all members yet, and must not take the other one for a stranger
+        return allocations.members().get(peer) != null && allocations.members().all().size() > 1 ? leaveNow(peer)
+                : consensus.call(Consensus::waitForSync).thenCompose(synced -> leaveNow(peer));
+    }
+
+    private CompletionStage<Void> leaveNow(PeerId peer) {
         Members members = allocations.members();
         PeerView view = members.get(peer);
         if (members.all().size() == 1 || view == null) {
