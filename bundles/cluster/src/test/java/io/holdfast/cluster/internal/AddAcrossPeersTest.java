@@ -124,6 +124,19 @@ class AddAcrossPeersTest {
         assertThat(output).singleElement().satisfies(o -> assertThat(o.allocations()).containsExactly(SELF, OTHER, THIRD));
     }
 
+    @Test
+    void contentThatIsAddedAgainStaysOnARebootingHolder() {
+        parts.with(Monitor.class, new FakeMonitor().free(SELF, 1).silent(THIRD, Duration.ofMinutes(1)));
+        AddParams once = new AddParams(PinOptions.DEFAULT.withReplication(1, 1), "", "", "sha2-256", "", 0, false, false, false, false,
+                false, false, false);
+        Cid root = add(once);
+        get(core.pinAll(List.of(state.get(root).orElseThrow().withAllocations(List.of(THIRD)))));
+
+        add(once);
+
+        assertThat(state.get(root).orElseThrow().allocations()).containsExactly(THIRD);
+    }
+
     private static AddParams noCopy(PinOptions options, String format, boolean shard) {
         return new AddParams(options, "", "", "sha2-256", format, 0, false, false, shard, false, false, true, false);
     }

@@ -194,7 +194,7 @@ public final class Pinning {
                 request.cid().equals(instead) ? null : instead, request.origins());
         Pin full = PinRules.prepare(Pin.of(request.cid(), options), null, config.get(), clock.instant());
         CompletionStage<Optional<Pin>> like = instead == null ? CompletableFuture.completedFuture(Optional.empty()) : find(instead);
-        return allocations.ready(full).thenCombine(like, (v, held) -> allocations.allocate(full, held.orElse(null)));
+        return like.thenCompose(held -> allocations.place(full, held.orElse(null)));
     }
 
     /** Changes the requests, and the pins with them. */
