@@ -62,7 +62,8 @@ class LeaveTest {
         MoveConfig.Keys defaults = (MoveConfig.Keys) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[] {MoveConfig.Keys.class}, (proxy, key, none) -> key.getDefaultValue());
         PeerId other = AllocatorContract.peer(2);
-        PlacementService placement = new PlacementService(TestNode.in(data), new TestParts().with(Consensus.class, new Newcomer()), defaults);
+        PlacementService placement =
+                new PlacementService(TestNode.in(data), new TestParts().with(Consensus.class, new Newcomer()), defaults);
 
         placement.leave(other);
         assertThat(removed).isEmpty();
