@@ -44,6 +44,18 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} unpins on {{ $labels.instance }} wait for you. Run holdfast exec unpins."
+      - alert: HoldfastPinsetsDiffer
+        expr: holdfast_pinset_comparison{result=~"differs|no_majority"} == 1 or increase(holdfast_pinset_refetches_total[30m]) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} found that the members' pinsets differ. Read its log, and docs/recovery.md."
+      - alert: HoldfastFormerPinsHeld
+        expr: holdfast_pinset_former_pins > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} pins of a former pinset on {{ $labels.instance }} wait for you. Run holdfast exec unpins."
       - alert: HoldfastChangesFail
         expr: rate(holdfast_consensus_changes_failed_total[5m]) > 0
         for: 15m

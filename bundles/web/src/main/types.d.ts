@@ -41,6 +41,7 @@ interface Balance { pins: number; bytes: number; peers: { peer: string; pins: nu
 
 interface MemberEvent {
   member: string; kind: string; at: string; peer?: string; status?: string; error?: string; part?: string; variant?: string; before?: string;
+  result?: string;
 }
 
 interface Part {

@@ -18,6 +18,7 @@ function sentence(event) {
     case 'pin_removed': return 'Removed from the pinset';
     case 'status': return `${member}: ${statusWords(event.status)[0].toLowerCase()}${reason}`;
     case 'pinset_replaced': return `${member} copied the pinset from another peer`;
+    case 'pinset_compared': return ['differs', 'no_majority'].includes(event.result ?? '') ? `${member} found that the members' pinsets differ` : '';
     case 'part': return event.before ? `${member} swapped its ${event.part} from ${event.before} to ${event.variant}` : '';
     case 'ipfs_down': return `${member} lost its IPFS daemon${reason}`;
     case 'ipfs_up': return `${member} reached its IPFS daemon again`;

@@ -1,9 +1,13 @@
 package io.holdfast.launcher;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,10 +21,19 @@ import java.util.Optional;
 final class Refetch {
     private static final String FILE = "rejoin";
     private static final List<String> LOST = List.of("raft", "state");
+    /** Raft protects the content that a pinset in this folder names and the fetched one lacks. */
+    private static final String FORMER = "former-pinsets";
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
 
     private Refetch() {}
 
-    static int run(Path root, List<String> addresses) throws StartException, IOException {
+    /** Writes the pinset of a locked data folder, as {@code state export} does. */
+    interface Exporter {
+        /** @return the exit status */
+        int export(DataFolder data, PrintStream out) throws StartException, IOException;
+    }
+
+    static int run(Path root, List<String> addresses, Exporter exporter) throws StartException, IOException {
         try (DataFolder data = DataFolder.open(root)) {
             Path folder = data.root();
             boolean begun = Files.exists(folder.resolve(FILE));
@@ -38,11 +51,39 @@ final class Refetch {
                 throw new StartException("state refetch: the file peerstore names no other member: add an address of one, such as"
                         + " /ip4/10.0.0.2/tcp/9096/p2p/12D3Koo…");
             }
-            // first, so that no start founds a cluster of its own after a crash
+            saveFormerPinset(data, exporter);
+            // before the log goes, so that no start founds a cluster of its own after a crash
             join(folder, members);
             Path aside = Restoration.aside(folder, LOST);
             System.out.println("The pinset and the raft log are in " + aside + ". Start the node: it gets both from the other members.");
             return 0;
+        }
+    }
+
+    /** A pinset that cannot be read leaves an empty file. Even that keeps the node from unpinning before it has caught up. */
+    private static void saveFormerPinset(DataFolder data, Exporter exporter) throws IOException {
+        Path folder = Files.createDirectories(data.root().resolve(FORMER).resolve(TIME.format(Instant.now())));
+        Path file = folder.resolve("pinset.json");
+        if (!Files.exists(data.root().resolve("state")) || !export(data, exporter, file)) {
+            System.out.println("The old pinset cannot be read, so the node cannot tell which pins only that one names.");
+            Files.createFile(file);
+        }
+        for (Path made : List.of(folder, data.root().resolve(FORMER), data.root())) {
+            Restoration.force(made);
+        }
+    }
+
+    private static boolean export(DataFolder data, Exporter exporter, Path file) throws IOException {
+        try (ExportFile export = new ExportFile(file)) {
+            int status = exporter.export(data, export.out());
+            // after a failed write this throws: a full disk must not pass for a damaged pinset
+            if (status == 0 || export.out().checkError()) {
+                export.commit();
+            }
+            return status == 0;
+        } catch (StartException e) {
+            System.err.println("holdfast: " + e.getMessage());
+            return false;
         }
     }
 

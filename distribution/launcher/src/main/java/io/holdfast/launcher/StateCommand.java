@@ -123,7 +123,8 @@ final class StateCommand {
                 throw new UsageException("state refetch: found " + word + ", expected an address with /p2p/ of another member");
             }
         }
-        return Refetch.run(line.data(), List.copyOf(words));
+        return Refetch.run(line.data(), List.copyOf(words),
+                (data, out) -> Offline.alone(home, data, line.logLevel(), "export" + Offline.progress(), out, System.err));
     }
 
     private static boolean confirmed() throws UsageException {

@@ -133,10 +133,26 @@ class RestorationTest {
         piece(folder, "state", "old");
         piece(folder, "raft.folder", "log\n");
         Files.createFile(Files.createDirectory(folder.resolve("log")).resolve("members"));
-        assertThatThrownBy(() -> Refetch.run(folder, List.of("address"))).hasMessageContaining("log in " + folder.resolve("log"));
+        assertThatThrownBy(() -> Refetch.run(folder, List.of("address"), (data, out) -> 0)).hasMessageContaining("log in " + folder.resolve("log"));
         assertThat(folder.resolve("state")).exists();
         Files.move(folder.resolve("log"), folder.resolve("away"));
-        assertThat(Refetch.run(folder, List.of("address"))).isZero();
+        assertThat(Refetch.run(folder, List.of("address"), (data, out) -> 0)).isZero();
         assertThat(folder.resolve("state")).doesNotExist();
+    }
+
+    @Test
+    void aRefetchSavesTheOldPinsetOrAnEmptyOne() throws Exception {
+        for (int status : new int[] {0, 1}) {
+            Path node = Files.createDirectory(folder.resolve("node" + status));
+            piece(node, "state", "old");
+            Files.createDirectories(node.resolve("raft"));
+            Refetch.run(node, List.of("address"), (data, out) -> {
+                out.print("pins");
+                return status;
+            });
+            try (var saved = Files.list(node.resolve("former-pinsets"))) {
+                assertThat(saved.findFirst().orElseThrow().resolve("pinset.json")).hasContent(status == 0 ? "pins" : "");
+            }
+        }
     }
 }

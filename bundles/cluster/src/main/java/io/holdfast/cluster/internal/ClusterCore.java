@@ -50,6 +50,8 @@ import io.holdfast.spi.cluster.AddParams;
 import io.holdfast.spi.cluster.Adder;
 import io.holdfast.spi.cluster.Cluster;
 import io.holdfast.spi.consensus.Consensus;
+import io.holdfast.spi.consensus.FormerPins;
+import io.holdfast.spi.consensus.PinsetComparison;
 import io.holdfast.spi.consensus.PinsetListener;
 import io.holdfast.spi.host.Host;
 import io.holdfast.spi.ipfs.IpfsConnector;
@@ -81,6 +83,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -298,10 +301,29 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
 
     @Override
     public CompletionStage<HeldUnpins> releaseUnpins() {
-        return tracker.call(t -> {
+        CompletionStage<Void> former = formerPins().isEmpty() ? CompletableFuture.completedFuture(null) : consensus.call(Consensus::releaseFormerPins);
+        return former.thenCompose(released -> tracker.call(t -> {
             HeldUnpins held = t.heldUnpins();
             return held.isEmpty() ? CompletableFuture.completedFuture(held) : t.releaseUnpins().thenApply(v -> held);
-        });
+        }));
+    }
+
+    @Override
+    public List<FormerPins> formerPins() {
+        return obstacles.formerPins();
+    }
+
+    @Override
+    public Optional<PinsetComparison> comparison() {
+        return obstacles.comparison();
+    }
+
+    private <T> CompletionStage<T> readPin(Supplier<CompletionStage<T>> read) {
+        return obstacles.wrongPinset().<CompletionStage<T>>map(CompletableFuture::failedFuture).orElseGet(read);
+    }
+
+    private <T> Feed<T> readPins(Supplier<Feed<T>> read) {
+        return obstacles.wrongPinset().<Feed<T>>map(Feeds::failed).orElseGet(read);
     }
 
     @Override
@@ -391,12 +413,13 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
 
     @Override
     public CompletionStage<GlobalPinInfo> status(Cid cid, boolean local) {
-        return local ? tracker.call(t -> t.status(cid)).thenApply(i -> statuses.single(cid, i, true)) : members.status(cid, config.followerMode());
+        return readPin(() -> local ? tracker.call(t -> t.status(cid)).thenApply(i -> statuses.single(cid, i, true))
+                : members.status(cid, config.followerMode()));
     }
 
     @Override
     public Feed<GlobalPinInfo> statusAll(StatusQuery query, boolean local) {
-        return local || config.followerMode() ? Feeds.map(own(query), GlobalPinInfo::of) : lists.status(query, () -> own(query));
+        return readPins(() -> local || config.followerMode() ? Feeds.map(own(query), GlobalPinInfo::of) : lists.status(query, () -> own(query)));
     }
 
     @Override
@@ -443,12 +466,12 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
 
     @Override
     public CompletionStage<Pin> allocation(Cid cid) {
-        return pinning.get(cid);
+        return readPin(() -> pinning.get(cid));
     }
 
     @Override
     public Feed<Pin> allocations(Set<PinType> types, PinFilter filter, Cid after) {
-        return new PinsetFeed(state, types, filter, after);
+        return readPins(() -> new PinsetFeed(state, types, filter, after));
     }
 
     @Override

@@ -1,7 +1,10 @@
 package io.holdfast.cluster.internal;
 
 import io.holdfast.cluster.internal.members.Bootstrap;
+import io.holdfast.model.ClusterException;
 import io.holdfast.spi.consensus.Consensus;
+import io.holdfast.spi.consensus.FormerPins;
+import io.holdfast.spi.consensus.PinsetComparison;
 import io.holdfast.spi.copy.CopyKeeper;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.part.Lease;
@@ -9,8 +12,10 @@ import io.holdfast.spi.part.Part;
 import io.holdfast.spi.part.Parts;
 import io.holdfast.spi.state.State;
 import io.holdfast.spi.tracker.PinTracker;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -58,7 +63,26 @@ final class Obstacles {
                 found.add(held.service().heldUnpins().toString());
             }
         }
+        formerPins().forEach(pins -> found.add(pins.toString()));
         return found;
+    }
+
+    List<FormerPins> formerPins() {
+        try (Lease<Consensus> held = held(consensus)) {
+            return held == null ? List.of() : held.service().formerPins();
+        }
+    }
+
+    Optional<PinsetComparison> comparison() {
+        try (Lease<Consensus> held = held(consensus)) {
+            return held == null ? Optional.empty() : held.service().comparison();
+        }
+    }
+
+    /** The answer to a read of the pinset while that is known to be wrong; empty if it may be read. */
+    Optional<ClusterException> wrongPinset() {
+        return comparison().filter(last -> last.result() == PinsetComparison.Result.DIFFERS)
+                .map(last -> new ClusterException.NotReady("this peer's pinset is wrong: " + last.detail(), Duration.ofSeconds(1)));
     }
 
     private void missing(Part<?> part, String name, String slot, List<String> found) {

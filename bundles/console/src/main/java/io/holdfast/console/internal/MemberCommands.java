@@ -42,7 +42,7 @@ public final class MemberCommands {
         commands(session).rm(words);
     }
 
-    @Descriptor("how the log stands that the members agree on: raft")
+    @Descriptor("shows the raft log and whether the pinsets agree, or fetches the pinset from another member: raft [refetch <peer>]")
     public void raft(CommandSession session, String[] words) {
         commands(session).raft(words);
     }

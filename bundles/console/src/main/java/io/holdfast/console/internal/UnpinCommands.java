@@ -1,9 +1,11 @@
 package io.holdfast.console.internal;
 
 import io.holdfast.spi.cluster.Cluster;
+import io.holdfast.spi.consensus.FormerPins;
 import io.holdfast.spi.tracker.HeldUnpins;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
@@ -33,11 +35,19 @@ public final class UnpinCommands {
 
     void unpins(PrintStream out, String... words) {
         String what = new Args("unpins", words, Set.of(), Set.of()).oneOrNone("confirm or nothing");
+        List<FormerPins> former = cluster.formerPins();
         if (what == null) {
-            out.println(WAITING.of(cluster.heldUnpins()));
+            HeldUnpins held = WAITING.of(cluster.heldUnpins());
+            former.forEach(out::println);
+            if (!held.isEmpty() || former.isEmpty()) {
+                out.println(held);
+            }
         } else if (what.equals("confirm")) {
             HeldUnpins held = WAITING.of(cluster.releaseUnpins());
-            out.println(held.isEmpty() ? held : "unpinning " + held.count() + " pins that are not in the pinset");
+            former.forEach(pins -> out.println("giving up " + pins.count() + " pins of the former pinset of " + pins.since()));
+            if (!held.isEmpty() || former.isEmpty()) {
+                out.println(held.isEmpty() ? held : "unpinning " + held.count() + " pins that are not in the pinset");
+            }
         } else {
             throw new CommandException("unpins: found " + what + ", expected confirm or nothing");
         }

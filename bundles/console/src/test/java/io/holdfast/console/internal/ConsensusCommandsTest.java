@@ -81,6 +81,7 @@ class ConsensusCommandsTest {
                 committed  118
                 applied    117
                 snapshot   up to 100
+                pinset     not compared yet
                 MEMBER                                                CONNECTED  HAS UP TO  BEHIND  HEARD
                 SELF  yes        120        0       -
                 OTHER  no         110        10      1234 ms ago

@@ -19,6 +19,8 @@ import io.holdfast.model.StatusFilter;
 import io.holdfast.model.StatusQuery;
 import io.holdfast.spi.claim.PinPatch;
 import io.holdfast.spi.claim.TrashService;
+import io.holdfast.spi.consensus.FormerPins;
+import io.holdfast.spi.consensus.PinsetComparison;
 import io.holdfast.spi.host.Host;
 import io.holdfast.spi.placement.Placement;
 import io.holdfast.spi.request.PinRequestService;
@@ -48,9 +50,19 @@ public interface Cluster {
         return CompletableFuture.completedFuture(HeldUnpins.NONE);
     }
 
-    /** Has this peer do them; completes with what was held when they are queued. */
+    /** Has this peer do them, and give up its {@link #formerPins}; completes with what was held when they are queued. */
     default CompletionStage<HeldUnpins> releaseUnpins() {
         return heldUnpins();
+    }
+
+    /** See {@link io.holdfast.spi.consensus.Consensus#formerPins}; empty while no consensus serves. Does not block. */
+    default List<FormerPins> formerPins() {
+        return List.of();
+    }
+
+    /** See {@link io.holdfast.spi.consensus.Consensus#comparison}; empty while no consensus serves. Does not block. */
+    default Optional<PinsetComparison> comparison() {
+        return Optional.empty();
     }
 
     /** Who this peer is, with what its IPFS daemon says of itself; an unreachable daemon is told inside. */

@@ -7,6 +7,7 @@ import io.holdfast.model.Pin;
 import io.holdfast.spi.claim.ClaimChange;
 import io.holdfast.spi.request.RequestChange;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -107,6 +108,29 @@ public interface Consensus extends Peered {
      */
     default Optional<String> reasonToKeep(Cid cid) {
         return Optional.empty();
+    }
+
+    /** The last comparison of this peer's pinset with the other members'; empty before the first, and by default. Must not block. */
+    default Optional<PinsetComparison> comparison() {
+        return Optional.empty();
+    }
+
+    /**
+     * Replaces this peer's pinset with that member's, and keeps the old one as {@link #formerPins}. For a cluster in which no majority
+     * tells which pinset is right. By default: {@code Refused}.
+     */
+    default CompletionStage<Void> refetch(PeerId source) {
+        return CompletableFuture.failedFuture(new ClusterException.Refused("this consensus cannot fetch the pinset again"));
+    }
+
+    /** One element for each refetch that waits for an operator, the oldest first; by default none. Must not block. */
+    default List<FormerPins> formerPins() {
+        return List.of();
+    }
+
+    /** Durably gives up the {@link #formerPins}: {@link #reasonToKeep} no longer protects them. Safe to repeat. */
+    default CompletionStage<Void> releaseFormerPins() {
+        return CompletableFuture.completedFuture(null);
     }
 
     /** Whether this peer may call what only trusted peers may. By default the members. Must not block. */

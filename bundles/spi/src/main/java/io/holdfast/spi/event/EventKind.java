@@ -36,7 +36,9 @@ public enum EventKind {
     /** This peer's copy of a pin has a missing or altered block: {@code error}. */
     DAMAGE,
     /** This peer's damaged copy of a pin is whole again. */
-    REPAIR;
+    REPAIR,
+    /** The comparison of this peer's pinset with the other members' has another {@code result}; {@code detail} explains it. */
+    PINSET_COMPARED;
 
     private final String text = name().toLowerCase(Locale.ROOT);
 

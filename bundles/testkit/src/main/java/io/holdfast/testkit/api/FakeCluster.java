@@ -27,6 +27,8 @@ import io.holdfast.spi.claim.TrashService;
 import io.holdfast.spi.cluster.AddParams;
 import io.holdfast.spi.cluster.Adder;
 import io.holdfast.spi.cluster.Cluster;
+import io.holdfast.spi.consensus.FormerPins;
+import io.holdfast.spi.consensus.PinsetComparison;
 import io.holdfast.spi.host.Host;
 import io.holdfast.spi.placement.Placement;
 import io.holdfast.spi.request.PinRequestService;
@@ -70,6 +72,10 @@ public final class FakeCluster implements Cluster {
     public volatile List<String> obstacles = List.of();
     /** Unpins that wait for an operator. */
     public volatile HeldUnpins heldUnpins = HeldUnpins.NONE;
+    /** Pins of former pinsets that wait for an operator. */
+    public volatile List<FormerPins> formerPins = List.of();
+    /** The last comparison of pinsets; null = none. */
+    public volatile PinsetComparison comparison;
     /** What a consistent read waits for. */
     public volatile CompletionStage<Void> synced = CompletableFuture.completedFuture(null);
     /** Who looks after where pins are; null = nobody. */
@@ -314,7 +320,18 @@ public final class FakeCluster implements Cluster {
     public CompletionStage<HeldUnpins> releaseUnpins() {
         HeldUnpins held = heldUnpins;
         heldUnpins = HeldUnpins.NONE;
+        formerPins = List.of();
         return CompletableFuture.completedFuture(held);
+    }
+
+    @Override
+    public List<FormerPins> formerPins() {
+        return formerPins;
+    }
+
+    @Override
+    public Optional<PinsetComparison> comparison() {
+        return Optional.ofNullable(comparison);
     }
 
     @Override

@@ -14,10 +14,11 @@ final class Readiness {
     private Readiness() {
     }
 
-    /** 200 when nothing is in the way, else 503 with what is. */
-    static void answer(Exchange x, List<String> obstacles) {
+    /** 200 when nothing is in the way, else 503 with what is. A ready peer lists its warnings, if it has any. */
+    static void answer(Exchange x, List<String> obstacles, List<String> warnings) {
         if (obstacles.isEmpty()) {
-            x.json(HttpServletResponse.SC_OK, "{\"ready\":true}\n");
+            x.json(HttpServletResponse.SC_OK, warnings.isEmpty() ? "{\"ready\":true}\n"
+                    : warnings.stream().map(Texts::quote).collect(Collectors.joining(",", "{\"ready\":true,\"warnings\":[", "]}\n")));
         } else {
             x.response.setHeader("Retry-After", "1");
             x.json(HttpServletResponse.SC_SERVICE_UNAVAILABLE, obstacles.stream().map(Texts::quote)

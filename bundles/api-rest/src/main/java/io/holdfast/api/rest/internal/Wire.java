@@ -12,7 +12,6 @@ import io.holdfast.model.StatusFilter;
 import io.holdfast.model.TrackerStatus;
 import io.holdfast.model.json.Json;
 import io.holdfast.spi.host.Host.Bandwidth;
-import io.holdfast.spi.tracker.HeldUnpins;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Map;
@@ -38,16 +37,6 @@ final class Wire {
 
     static byte[] graph(ConnectGraph graph) {
         return JsonLine.bytes(Json::write, graph);
-    }
-
-    static byte[] heldUnpins(HeldUnpins held) {
-        return JsonLine.bytes((to, h) -> {
-            to.writeStartObject();
-            to.writeNumberField("held", h.count());
-            to.writeNumberField("pinned", h.pinned());
-            to.writeStringField("since", h.since() == null ? "" : h.since().toString());
-            to.writeEndObject();
-        }, held);
     }
 
     static byte[] bandwidth(Optional<Map<String, Bandwidth>> traffic) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
+import io.holdfast.spi.consensus.FormerPins;
+import io.holdfast.spi.consensus.PinsetComparison;
 import io.holdfast.spi.host.Host.Bandwidth;
 import io.holdfast.spi.tracker.HeldUnpins;
 import io.holdfast.testkit.api.FakeCluster;
@@ -11,6 +13,8 @@ import io.holdfast.testkit.api.RawHttp;
 import io.holdfast.testkit.api.RawHttp.Answer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,6 +58,22 @@ class PeersTest {
             assertThat(http.send("POST /unpins/confirm HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n").answer().body()).isEqualTo(held);
         }
         assertThat(rest.get("/unpins").body()).isEqualTo("{\"held\":0,\"pinned\":0,\"since\":\"\"}\n");
+    }
+
+    @Test
+    void former_pins_are_listed_with_the_held_unpins() throws Exception {
+        rest.cluster.formerPins = List.of(new FormerPins(3, FakeCluster.NOW, Path.of("held.json")));
+        assertThat(rest.get("/unpins").body()).endsWith("\"former_pinsets\":[{\"held\":3,\"since\":\"2026-01-02T03:04:05Z\",\"file\":\"held.json\"}]}\n");
+        rest.cluster.formerPins = List.of();
+    }
+
+    @Test
+    void pinsets_that_differ_without_a_majority_are_a_warning() throws Exception {
+        assertThat(rest.get("/health/pinset").body()).isEqualTo("{\"result\":\"none\",\"at\":\"\",\"detail\":\"\"}\n");
+        rest.cluster.comparison = new PinsetComparison(PinsetComparison.Result.NO_MAJORITY, FakeCluster.NOW, "1 of 2");
+        assertThat(rest.get("/health/pinset").body()).isEqualTo("{\"result\":\"no_majority\",\"at\":\"2026-01-02T03:04:05Z\",\"detail\":\"1 of 2\"}\n");
+        assertThat(rest.get("/health/ready").body()).startsWith("{\"ready\":true,\"warnings\":[\"").endsWith("1 of 2\"]}\n");
+        rest.cluster.comparison = null;
     }
 
     @Test

@@ -182,9 +182,9 @@ public final class Expiration {
         }
     }
 
-    /** Whether it is for this peer: it decides, or is alone. */
+    /** Whether it is for this peer: it leads or is alone, and is ready, so its pinset has been compared with the others'. */
     public boolean decides() {
-        return consensus.get(c -> c.leader().map(self::equals).orElseGet(() -> c.peers().equals(List.of(self))));
+        return consensus.get(c -> c.isReady() && c.leader().map(self::equals).orElseGet(() -> c.peers().equals(List.of(self))));
     }
 
     /** Some at a time. Gives false when unpinnings are not taken now, but may be soon; then the rest is left for that. */

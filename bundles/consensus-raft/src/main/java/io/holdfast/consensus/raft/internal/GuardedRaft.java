@@ -1,5 +1,6 @@
 package io.holdfast.consensus.raft.internal;
 
+import io.holdfast.consensus.raft.internal.compare.DigestSamples;
 import io.holdfast.consensus.raft.internal.log.RaftLog;
 import io.holdfast.model.ClusterException;
 import java.nio.ByteBuffer;
@@ -209,6 +210,9 @@ class GuardedRaft extends SnapshotRaft {
 
     /** Applies what follows this entry. @return the last one that was applied */
     private long applyTogether(BatchMachine machine, long from, long to) {
+        if (suspension() != null) {
+            return from;
+        }
         // a machine that was opened anew may have lost what it had not made durable
         long done = Math.max(durable().firstAppended(), Math.min(from, machine.position()));
         while (done < to) {
@@ -244,12 +248,13 @@ class GuardedRaft extends SnapshotRaft {
     /** Then it comes again with the next entries, or by {@link #catchUp}. */
     @Override
     boolean isBehind() {
-        return obstacle != null;
+        return obstacle() != null;
     }
 
     /** Why something that is committed could not be applied; null if all was. */
     String obstacle() {
-        return obstacle;
+        String suspended = suspension();
+        return suspended != null ? suspended : obstacle;
     }
 
     /** Another State serves, or the same one was opened again: applies what it has lost, since its last changes need not have been durable. */
@@ -301,6 +306,9 @@ class GuardedRaft extends SnapshotRaft {
             }
             batch.add(entry);
             bytes += entry.length();
+            if (i % DigestSamples.GRID == 0) {
+                break;
+            }
         }
         return batch;
     }

@@ -80,7 +80,11 @@ final class LeaderWatch {
             ableAt = now;
         }
         unable = now - ableAt > settings.election().toNanos();
-        if (unable && raft.makeWay()) {
+        String suspension = raft.suspension();
+        if (suspension != null && raft.makeWay()) {
+            LOG.warn("this peer steps down as leader: {}", suspension);
+            election.startVotingThread();
+        } else if (unable && raft.makeWay()) {
             LOG.warn("this peer leads, but its state has not taken changes for {} ms: it steps down ({})", (now - ableAt) / 1_000_000, obstacle);
             election.startVotingThread();
         }

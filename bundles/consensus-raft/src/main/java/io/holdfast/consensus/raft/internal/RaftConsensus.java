@@ -1,5 +1,7 @@
 package io.holdfast.consensus.raft.internal;
 
+import io.holdfast.consensus.raft.internal.compare.ComparisonStatus;
+import io.holdfast.consensus.raft.internal.former.FormerPinsets;
 import io.holdfast.consensus.raft.internal.net.Whiteboard;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
@@ -7,10 +9,16 @@ import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
 import io.holdfast.spi.claim.ClaimChange;
 import io.holdfast.spi.consensus.Consensus;
+import io.holdfast.spi.consensus.FormerPins;
 import io.holdfast.spi.consensus.LogStatus;
+import io.holdfast.spi.consensus.PinsetComparison;
 import io.holdfast.spi.consensus.PinsetListener;
 import io.holdfast.spi.consensus.Reallocation;
+import io.holdfast.spi.event.EventListener;
+import io.holdfast.spi.event.EventListeners;
 import io.holdfast.spi.host.Host;
+import io.holdfast.spi.metric.MetricSink;
+import io.holdfast.spi.metric.MetricSource;
 import io.holdfast.spi.node.Node;
 import io.holdfast.spi.part.Lease;
 import io.holdfast.spi.part.Part;
@@ -18,6 +26,7 @@ import io.holdfast.spi.part.Parts;
 import io.holdfast.spi.request.RequestChange;
 import io.holdfast.spi.state.PinChange;
 import io.holdfast.spi.state.State;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -46,13 +55,16 @@ import org.slf4j.LoggerFactory;
 @Component(service = Consensus.class, configurationPid = "io.holdfast.consensus.raft",
         property = {Parts.VARIANT + "=raft", Parts.IRREPLACEABLE + ":Boolean=true"})
 @ServiceRanking(0)
-public final class RaftConsensus implements Consensus {
+public final class RaftConsensus implements Consensus, MetricSource {
     private static final Logger LOG = LoggerFactory.getLogger(RaftConsensus.class);
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     private final Part<State> state;
     private final Node node;
     private final Seat seat;
+    private final FormerPinsets former;
+    private final EventListeners events = new EventListeners();
+    private final ComparisonStatus comparisons = new ComparisonStatus(events, Clock.systemUTC());
     private final Barriers barriers = new Barriers(() -> submit(null));
     private final MemberCheck memberCheck = new MemberCheck(this::isTrusted, this::catchUp);
     private final List<PinsetListener> listeners = new CopyOnWriteArrayList<>();
@@ -66,7 +78,8 @@ public final class RaftConsensus implements Consensus {
     RaftConsensus(Parts parts, Node node, Host host, Whiteboard whiteboard, RaftSettings settings) {
         state = parts.part(State.class);
         this.node = node;
-        seat = new Seat(node, settings, host, whiteboard, new ServingState(state), new Everybody());
+        former = new FormerPinsets(node.data(), node.id(), settings.backups());
+        seat = new Seat(node, settings, host, whiteboard, new ServingState(state), new Everybody(), former, comparisons);
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
@@ -78,9 +91,19 @@ public final class RaftConsensus implements Consensus {
         listeners.remove(listener);
     }
 
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    public void addEventListener(EventListener listener) {
+        events.add(listener);
+    }
+
+    public void removeEventListener(EventListener listener) {
+        events.remove(listener);
+    }
+
     /** Opens the log; to find the others goes on in the background. */
     @Activate
     public void start() throws Exception {
+        former.open();
         seat.start();
         watching = state.onServing(serving -> {
             RaftPeer p = seat.peer();
@@ -97,6 +120,7 @@ public final class RaftConsensus implements Consensus {
         } catch (Exception e) {
             LOG.debug("the state is not watched any more: {}", e.toString());
         }
+        former.close();
         seat.stop();
     }
 
@@ -229,6 +253,39 @@ public final class RaftConsensus implements Consensus {
     public Optional<String> obstacle() {
         RaftPeer p = seat.peer();
         return p == null ? Optional.of(seat.why().getMessage()) : p.obstacle();
+    }
+
+    @Override
+    public Optional<String> reasonToKeep(Cid cid) {
+        return seat.reasonToKeep(cid);
+    }
+
+    @Override
+    public Optional<PinsetComparison> comparison() {
+        return comparisons.last();
+    }
+
+    @Override
+    public CompletionStage<Void> refetch(PeerId source) {
+        RaftPeer p = seat.peer();
+        return p == null ? CompletableFuture.failedFuture(seat.why()) : p.comparer().refetch(source);
+    }
+
+    @Override
+    public List<FormerPins> formerPins() {
+        return former.summaries();
+    }
+
+    @Override
+    public CompletionStage<Void> releaseFormerPins() {
+        return seat.releaseFormerPins();
+    }
+
+    @Override
+    public void collect(MetricSink sink) {
+        comparisons.collect(sink);
+        sink.gauge("holdfast_pinset_former_pins", "Pins of a former pinset whose content waits for a confirmation.",
+                formerPins().stream().mapToLong(FormerPins::count).sum());
     }
 
     /** Trusts only members. IPFS Cluster's raft differs: it trusts every peer that has the secret. */

@@ -61,7 +61,8 @@ final class RaftFolder {
     /** Whether raft creates files of this name. {@code data_folder} may name a folder that holds others. */
     static boolean isOwnFile(String name) {
         return RaftLog.isOwnFile(name) || name.equals(PINSET) || name.equals(FolderLock.FILE)
-                || Stream.of(MEMBERS, PeersFile.NAME, CLUSTER, POSITION).anyMatch(own -> name.equals(own) || name.equals(own + ".new"));
+                || Stream.of(MEMBERS, PeersFile.NAME, CLUSTER, POSITION, StateBinding.FILE)
+                        .anyMatch(own -> name.equals(own) || name.equals(own + ".new"));
     }
 
     /** Whether raft was never started here. */
@@ -88,7 +89,7 @@ final class RaftFolder {
 
     /** In a folder that raft has never locked, a file with one of its names belongs to somebody else. */
     private void requireFreeNames() throws IOException {
-        for (String name : List.of(PeersFile.NAME, CLUSTER, POSITION, PINSET)) {
+        for (String name : List.of(PeersFile.NAME, CLUSTER, POSITION, PINSET, StateBinding.FILE)) {
             if (isNew() && Files.notExists(folder.resolve(FolderLock.FILE)) && Files.exists(folder.resolve(name))) {
                 throw new IOException("data_folder: found " + folder.resolve(name) + ", expected no such file in a new raft folder");
             }
@@ -164,6 +165,9 @@ final class RaftFolder {
     private RaftLog openLog(PeerId self, List<String> members, State state) throws IOException {
         RaftLog log = RaftLog.open(folder);
         try {
+            if (log.lastAppended() > 0) {
+                binding(log).check(state);
+            }
             long position = state.position();
             long left = left();
             if (position > log.lastAppended() || left >= 0 && position != left) {
@@ -176,6 +180,7 @@ final class RaftFolder {
                 }
                 log = restart(log, List.of(self.toString()), state);
             }
+            binding(log).bind(state);
             if (Files.deleteIfExists(folder.resolve(POSITION))) {
                 // the State moves on from now, and after a power cut the record must not be back
                 Folders.force(folder);
@@ -185,6 +190,11 @@ final class RaftFolder {
             log.close();
             throw e;
         }
+    }
+
+    /** Says which State this open log belongs to. */
+    StateBinding binding(RaftLog log) {
+        return new StateBinding(folder, log.incarnation());
     }
 
     /** By the log, and by who founds when it is empty: others may have come since. */

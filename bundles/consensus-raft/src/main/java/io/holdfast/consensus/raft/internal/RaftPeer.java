@@ -1,5 +1,10 @@
 package io.holdfast.consensus.raft.internal;
 
+import io.holdfast.consensus.raft.internal.compare.ComparisonStatus;
+import io.holdfast.consensus.raft.internal.compare.DigestExchange;
+import io.holdfast.consensus.raft.internal.compare.DigestSamples;
+import io.holdfast.consensus.raft.internal.compare.PinsetComparer;
+import io.holdfast.consensus.raft.internal.former.FormerPinsets;
 import io.holdfast.consensus.raft.internal.log.RaftLog;
 import io.holdfast.consensus.raft.internal.net.Circle;
 import io.holdfast.consensus.raft.internal.net.ClusterId;
@@ -63,6 +68,7 @@ final class RaftPeer {
     private final ClusterTies ties;
     private final LeaderWatch watch;
     private final Snapshots snapshots;
+    private final PinsetComparer comparer;
     private final Whiteboard whiteboard;
     private final ExecutorService answers = thread("answers");
     private final ExecutorService life = thread("channel");
@@ -75,6 +81,7 @@ final class RaftPeer {
     private volatile Known known = new Known(List.of(), List.of());
     // on the life thread
     private AutoCloseable snapshotHandler = () -> { };
+    private AutoCloseable digestHandler = () -> { };
 
     /**
      * Takes part with this log.
@@ -83,7 +90,7 @@ final class RaftPeer {
      * @param members that it begins with when it is empty
      */
     RaftPeer(PeerId self, RaftSettings settings, RaftFolder folder, RaftLog log, List<String> members, Host host, Whiteboard whiteboard,
-            State state, PinsetListener told) throws Exception {
+            State state, PinsetListener told, FormerPinsets former, ComparisonStatus comparisons) throws Exception {
         this.folder = folder;
         this.peersFile = folder.peersFile();
         this.state = state;
@@ -92,7 +99,8 @@ final class RaftPeer {
         try {
             raft = new ClusterRaft(log, settings, CLOCK);
             applied.advance(state.position());
-            PinsetMachine machine = new PinsetMachine(state, told, applied::advance);
+            DigestSampler sampler = new DigestSampler(state, applied, new DigestSamples());
+            PinsetMachine machine = new PinsetMachine(state, sampler.before(told), sampler::reached);
             claims = machine.claims();
             raft.raftId(self.toString()).members(members).stateMachine(machine);
             circle = new Circle(log.lastAppended() == 0 ? ClusterId.NONE : folder.cluster(), raft::cluster, this::peers, CLOCK);
@@ -111,6 +119,8 @@ final class RaftPeer {
             watch = new LeaderWatch(raft, election, links, route::leader, channel::getView, settings, CLOCK);
             raft.onMembers(now -> LOG.info("the members are {}", now));
             snapshots = new Snapshots(folder.snapshots(), state, raft, host, settings.snapshots(), this::mayRead);
+            comparer = new PinsetComparer(new ComparedRaft(self, raft, snapshots, sampler, this::peers, this::isCaughtUp), state,
+                    sampler.samples(), former, comparisons, host, settings.waitForLeader(), CLOCK);
             raft.onOffer((leader, first) -> snapshots.offered(PeerId.parse(Member.peer(Member.of(leader))), first));
             raft.onLeader(this::leaderChanged);
             raft.onHalt(e -> halt(e.getMessage()));
@@ -130,6 +140,8 @@ final class RaftPeer {
             try {
                 snapshots.start();
                 snapshotHandler = whiteboard.handle(Snapshots.PROTOCOL, snapshots.handler());
+                // before the others see this peer, or they would take it for an older version
+                digestHandler = whiteboard.handle(DigestExchange.PROTOCOL, comparer.handler());
                 channel.connect(CLUSTER);
             } catch (Exception e) {
                 LOG.error("raft does not start: {}", e.getMessage(), e);
@@ -137,6 +149,7 @@ final class RaftPeer {
             }
         });
         ticker.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        comparer.start();
     }
 
     private void answer(Runnable answer) {
@@ -169,6 +182,7 @@ final class RaftPeer {
     void stateServes() {
         try {
             ticker.execute(this::readClaimSupport);
+            ticker.execute(this::bindState);
             ticker.execute(raft::replay);
         } catch (RejectedExecutionException e) {
             LOG.debug("stopped: the next start looks where the state stands");
@@ -182,6 +196,16 @@ final class RaftPeer {
             route.greet();
         } catch (ClusterException e) {
             LOG.debug("the next State that serves tells whether it keeps claims: {}", e.getMessage());
+        }
+    }
+
+    private void bindState() {
+        try {
+            if (!stopping) {
+                folder.binding(raft.durable()).bind(state);
+            }
+        } catch (IOException | ClusterException e) {
+            LOG.warn("cannot record which State the raft log belongs to: {}", e.getMessage());
         }
     }
 
@@ -278,7 +302,7 @@ final class RaftPeer {
         if (!stopping && !isMember()) {
             return new ClusterException.NotReady(ClusterTies.NO_MEMBER, RETRY_AFTER);
         }
-        if (watch.isUnable() && raft.isBehind()) {
+        if (raft.suspension() != null || watch.isUnable() && raft.isBehind()) {
             // it would be done elsewhere, and this peer could not tell
             return new ClusterException.NotReady(obstacle().orElse("the state takes no changes"), RETRY_AFTER);
         }
@@ -286,6 +310,10 @@ final class RaftPeer {
     }
 
     boolean isReady() {
+        return isCaughtUp() && !comparer.isPending();
+    }
+
+    private boolean isCaughtUp() {
         return !stopping && isMember() && !raft.isHalted() && !raft.isBehind() && route.leader() != null && raft.isCurrent();
     }
 
@@ -293,6 +321,13 @@ final class RaftPeer {
     Optional<String> obstacle() {
         if (failure != null) {
             return Optional.of(failure);
+        }
+        String suspension = raft.suspension();
+        if (suspension != null) {
+            return Optional.of(suspension);
+        }
+        if (isCaughtUp() && comparer.isPending()) {
+            return Optional.of("this peer is comparing its pinset with the other members'");
         }
         return Optional.ofNullable(raft.obstacle()).map(why -> "this peer cannot apply what the members have agreed on: " + why);
     }
@@ -329,6 +364,10 @@ final class RaftPeer {
 
     ClusterTies ties() {
         return ties;
+    }
+
+    PinsetComparer comparer() {
+        return comparer;
     }
 
     LogStatus log() {
@@ -372,6 +411,7 @@ final class RaftPeer {
             return;
         }
         stopping = true;
+        comparer.stop();
         ClusterException.NotReady stopped = new ClusterException.NotReady(why, RETRY_AFTER);
         changes.stop(stopped);
         ties.stop(stopped);
@@ -400,11 +440,7 @@ final class RaftPeer {
     }
 
     private void leave() {
-        try {
-            snapshotHandler.close();
-        } catch (Exception e) {
-            LOG.warn("{} could not be taken back: {}", Snapshots.PROTOCOL, e.toString());
-        }
+        unregister(Snapshots.PROTOCOL, snapshotHandler);
         try {
             snapshots.takeNoMore();
             channel.close();
@@ -412,8 +448,18 @@ final class RaftPeer {
             recordMembers();
             noteWhereItLeft();
         } finally {
+            // after the channel, as at the start
+            unregister(DigestExchange.PROTOCOL, digestHandler);
             closeLog();
             folder.release();
+        }
+    }
+
+    private static void unregister(String protocol, AutoCloseable handler) {
+        try {
+            handler.close();
+        } catch (Exception e) {
+            LOG.warn("{} could not be taken back: {}", protocol, e.toString());
         }
     }
 

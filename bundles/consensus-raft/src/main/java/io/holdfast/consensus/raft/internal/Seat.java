@@ -1,10 +1,14 @@
 package io.holdfast.consensus.raft.internal;
 
+import io.holdfast.consensus.raft.internal.compare.ComparisonStatus;
+import io.holdfast.consensus.raft.internal.former.FormerPinsets;
 import io.holdfast.consensus.raft.internal.log.RaftLog;
 import io.holdfast.consensus.raft.internal.net.PeerLinks;
 import io.holdfast.consensus.raft.internal.net.Whiteboard;
+import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
+import io.holdfast.spi.consensus.PinsetComparison;
 import io.holdfast.spi.consensus.PinsetListener;
 import io.holdfast.spi.host.Host;
 import io.holdfast.spi.host.PeerStore;
@@ -14,6 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -49,6 +54,8 @@ final class Seat {
     private final Whiteboard whiteboard;
     private final State state;
     private final PinsetListener told;
+    private final FormerPinsets former;
+    private final ComparisonStatus comparisons;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(r -> new Thread(r, "holdfast-consensus-raft-seat"));
     private volatile RaftPeer peer;
     private volatile String why = STOPPED;
@@ -56,13 +63,16 @@ final class Seat {
     private boolean stopped;
     private final ReopenDelay reopenDelay = new ReopenDelay(System::nanoTime);
 
-    Seat(Node node, RaftSettings settings, Host host, Whiteboard whiteboard, State state, PinsetListener told) {
+    Seat(Node node, RaftSettings settings, Host host, Whiteboard whiteboard, State state, PinsetListener told,
+            FormerPinsets former, ComparisonStatus comparisons) {
         this.node = node;
         this.settings = settings;
         this.host = host;
         this.whiteboard = whiteboard;
         this.state = state;
         this.told = told;
+        this.former = former;
+        this.comparisons = comparisons;
     }
 
     /** Who takes part; null = nobody, see {@link #why}. */
@@ -82,9 +92,33 @@ final class Seat {
         if (joins || founders.isEmpty() && folder.isEmpty()) {
             why = NONE;
             LOG.info("{}", why);
-        } else {
-            sit(founders);
+            return;
         }
+        try {
+            sit(founders);
+        } catch (StateBinding.ForeignStateException e) {
+            // the consensus still starts, because it must tell the node not to serve this pinset
+            why = e.getMessage();
+            comparisons.compared(PinsetComparison.Result.DIFFERS, why, false);
+        }
+    }
+
+    /** As {@link io.holdfast.spi.consensus.Consensus#reasonToKeep}. A removed peer has the pinset that it left with. */
+    Optional<String> reasonToKeep(Cid cid) {
+        RaftPeer now = peer;
+        if (now == null && !why.equals(REMOVED)) {
+            return Optional.of(why);
+        }
+        Optional<String> doubt = now == null ? Optional.empty() : now.comparer().reasonToKeep();
+        return doubt.isPresent() ? doubt : former.reasonToKeep(cid);
+    }
+
+    /** As {@link io.holdfast.spi.consensus.Consensus#releaseFormerPins}. */
+    CompletionStage<Void> releaseFormerPins() {
+        return call(() -> {
+            former.release();
+            return null;
+        });
     }
 
     private Set<String> configured() {
@@ -117,7 +151,7 @@ final class Seat {
     }
 
     private RaftPeer begin(RaftLog log, List<String> founders) throws Exception {
-        RaftPeer next = new RaftPeer(node.id(), settings, folder, log, founders, host, whiteboard, state, told);
+        RaftPeer next = new RaftPeer(node.id(), settings, folder, log, founders, host, whiteboard, state, told, former, comparisons);
         next.onRemoved(() -> later(() -> removed(next)));
         next.onFailure(reason -> later(() -> reopenLater(next, reason)));
         reopenDelay.begins();

@@ -19,6 +19,8 @@ abstract class SnapshotRaft extends MemberRaft implements SnapshotLog {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotRaft.class);
 
     private volatile OfferListener onOffer = (leader, first) -> { };
+    // null = this peer is not suspended
+    private volatile String suspension;
 
     /** What is told that this peer is too far behind. */
     interface OfferListener {
@@ -118,13 +120,15 @@ abstract class SnapshotRaft extends MemberRaft implements SnapshotLog {
 
     /** As follower: the leader has nothing below this entry, and this log does not have it. */
     void needsSnapshot(Address leader, long first) {
-        onOffer.offered(leader, first);
+        if (suspension == null) {
+            onOffer.offered(leader, first);
+        }
     }
 
     @Override
     public boolean install(SnapshotRecord snapshot) {
         return whileNothingChanges(() -> {
-            if (isHalted() || isStopped() || isLeader() || snapshot.index() <= commit_index) {
+            if (isHalted() || isStopped() || isLeader() || suspension != null || snapshot.index() <= commit_index) {
                 return false;
             }
             LogEntry entry = durable().get(snapshot.index());
@@ -138,6 +142,49 @@ abstract class SnapshotRaft extends MemberRaft implements SnapshotLog {
             num_snapshot_received++;
             LOG.info("took over a snapshot up to entry {}", snapshot.index());
             committed();
+            return true;
+        });
+    }
+
+    /**
+     * Stops applying entries until {@link #resume}, because the State may be wrong. The peer still appends entries and votes, but it
+     * avoids leading, as one whose State fails.
+     */
+    void suspend(String why) {
+        guarded(() -> suspension = why);
+    }
+
+    void resume() {
+        guarded(() -> suspension = null);
+    }
+
+    @Override
+    public String suspension() {
+        return suspension;
+    }
+
+    @Override
+    public boolean replace(SnapshotRecord snapshot) {
+        return whileNothingChanges(() -> {
+            if (isHalted() || isStopped() || isLeader() || suspension == null || snapshot.index() < commit_index) {
+                return false;
+            }
+            BatchMachine machine = (BatchMachine) state_machine;
+            LogEntry entry = durable().get(snapshot.index());
+            if (entry == null || entry.term() != snapshot.term()) {
+                takeOver(machine, snapshot);
+                committed();
+                return true;
+            }
+            // the log stays, because later entries may have been acknowledged
+            try {
+                machine.install(() -> { });
+            } catch (RuntimeException e) {
+                machine.recover(durable().firstAppended());
+                throw e;
+            }
+            verifiedTo(snapshot.index());
+            commitAsFollower(snapshot.index());
             return true;
         });
     }

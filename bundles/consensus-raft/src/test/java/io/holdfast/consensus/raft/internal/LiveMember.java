@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 final class LiveMember implements AutoCloseable {
     TestNode node;
     final LivePeer host;
-    final MemoryState state = new MemoryState();
+    MemoryState state = new MemoryState();
     RaftConsensus consensus;
     Duration patience = Duration.ofSeconds(15);
 

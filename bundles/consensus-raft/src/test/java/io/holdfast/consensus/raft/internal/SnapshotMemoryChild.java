@@ -46,6 +46,16 @@ final class SnapshotMemoryChild {
         }
 
         @Override
+        public String suspension() {
+            return null;
+        }
+
+        @Override
+        public boolean replace(SnapshotRecord snapshot) {
+            return false;
+        }
+
+        @Override
         public boolean install(SnapshotRecord snapshot) {
             state.install(() -> { });
             return true;

@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,6 +66,29 @@ final class CatchUp {
         });
     }
 
+    /** Fetches this member's State for a suspended peer. Makes one attempt; the next one resumes its download. */
+    CompletableFuture<Void> replace(PeerId source) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        if (!whenIdle(() -> replace(source, done))) {
+            done.completeExceptionally(new IOException(stopped ? "the consensus is stopped" : "another snapshot is being fetched"));
+        }
+        return done;
+    }
+
+    private void replace(PeerId source, CompletableFuture<Void> done) {
+        try {
+            if (!from(source, Math.max(log.commitIndex(), state.position()), log::replace)) {
+                throw new IOException("this peer still leads, or is being stopped");
+            }
+            done.complete(null);
+        } catch (IOException | RuntimeException e) {
+            forgetWhatIsDamaged();
+            done.completeExceptionally(e);
+        } finally {
+            lastTry = nanoTime.getAsLong();
+        }
+    }
+
     /** Removes parts that nobody has continued with for a while. */
     void tidy() {
         whenIdle(() -> {
@@ -73,7 +98,8 @@ final class CatchUp {
         });
     }
 
-    private void whenIdle(Runnable work) {
+    /** @return whether the work will run */
+    private boolean whenIdle(Runnable work) {
         if (!stopped && busy.compareAndSet(false, true)) {
             try {
                 thread.execute(() -> {
@@ -83,11 +109,13 @@ final class CatchUp {
                         busy.set(false);
                     }
                 });
+                return true;
             } catch (RejectedExecutionException e) {
                 // it has just been stopped
                 busy.set(false);
             }
         }
+        return false;
     }
 
     private void go(PeerId leader, long first) {
@@ -99,7 +127,7 @@ final class CatchUp {
         for (PeerId source : sources) {
             long before = download == null ? 0 : download.received();
             try {
-                from(source, first);
+                from(source, first, log::install);
                 pause = Duration.ZERO;
                 return;
             } catch (IOException | RuntimeException e) {
@@ -124,7 +152,8 @@ final class CatchUp {
         return a.compareTo(b) < 0 ? a : b;
     }
 
-    private void from(PeerId source, long first) throws IOException {
+    /** @return whether {@code takeOver} has made the fetched State this peer's */
+    private boolean from(PeerId source, long first, Predicate<SnapshotRecord> takeOver) throws IOException {
         Stream opened = Talk.await(host.open(source, List.of(Wire.PROTOCOL), settings.patience()), settings.patience(), "reaching " + source);
         stream = opened;
         try (Talk talk = new Talk(opened, settings.patience())) {
@@ -136,8 +165,9 @@ final class CatchUp {
             begin(wish, Wire.Answer.decode(talk.frame(Wire.MOST_ANSWER)));
             download.fetch(talk, source);
             // the conversation stays open meanwhile: so long the leader keeps the entries behind the checkpoint
-            use();
+            boolean used = use(takeOver);
             talk.end();
+            return used;
         } finally {
             stream = null;
         }
@@ -161,13 +191,15 @@ final class CatchUp {
         }
     }
 
-    private void use() {
+    private boolean use(Predicate<SnapshotRecord> takeOver) {
         Download whole = download;
         try {
             state.stage(whole.folder());
-            if (!log.install(whole.record())) {
+            boolean used = takeOver.test(whole.record());
+            if (!used) {
                 state.discard();
             }
+            return used;
         } finally {
             // also when it cannot be used: then another one is needed
             forget();

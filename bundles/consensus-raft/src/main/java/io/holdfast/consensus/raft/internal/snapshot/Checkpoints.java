@@ -98,6 +98,7 @@ final class Checkpoints implements Closeable {
      */
     Lease lease(Wire.Hello wish) throws IOException {
         synchronized (making) {
+            refuseIfSuspended();
             Lease there = find(wish);
             if (there != null) {
                 return there;
@@ -111,6 +112,22 @@ final class Checkpoints implements Closeable {
                 }
                 held.add(made);
                 return take(made);
+            }
+        }
+    }
+
+    private void refuseIfSuspended() throws IOException {
+        String why = log.suspension();
+        if (why != null) {
+            throw new IOException(why);
+        }
+    }
+
+    /** Gives out none of the present checkpoints again. Waits for one that is being made. */
+    void withdraw() {
+        synchronized (making) {
+            synchronized (held) {
+                held.forEach(h -> h.damaged = true);
             }
         }
     }

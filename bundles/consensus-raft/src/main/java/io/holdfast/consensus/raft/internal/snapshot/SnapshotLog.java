@@ -26,4 +26,14 @@ public interface SnapshotLog {
      * @return false when it is not needed any more, and nothing was done
      */
     boolean install(SnapshotRecord snapshot);
+
+    /** Why this peer's State may be wrong, and must not go to other peers; null = it is not suspended. */
+    String suspension();
+
+    /**
+     * As {@link #install} for a suspended peer, whose log may have all entries of the snapshot already.
+     *
+     * @return false if it cannot be done now, and nothing was done
+     */
+    boolean replace(SnapshotRecord snapshot);
 }

@@ -123,6 +123,11 @@ final class SnapshotServer implements ProtocolHandler {
     /** Ends what is under way; takes nothing more. */
     void stop() {
         stopped = true;
+        abort();
+    }
+
+    /** Ends the running transfers. */
+    void abort() {
         streams.forEach(s -> s.reset(Stream.NO_ERROR));
     }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -126,6 +127,21 @@ public final class Snapshots {
     /** The leader has no entries below this one, which this peer needs. Does not block. */
     public void offered(PeerId leader, long first) {
         catchUp.offered(leader, first);
+    }
+
+    /** Replaces the State of this suspended peer with that member's. Blocks for the transfer. */
+    public void replace(PeerId source) throws IOException {
+        try {
+            catchUp.replace(source).join();
+        } catch (CompletionException e) {
+            throw new IOException(e.getCause().getMessage(), e.getCause());
+        }
+    }
+
+    /** Ends the transfers to other peers and drops their checkpoints, because this peer has been suspended. */
+    public void withdraw() {
+        server.abort();
+        checkpoints.withdraw();
     }
 
     /** How many checkpoints there are for others. */

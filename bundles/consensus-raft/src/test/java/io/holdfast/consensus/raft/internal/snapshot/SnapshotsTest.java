@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -45,7 +46,7 @@ class SnapshotsTest {
     private Peer follower;
 
     /** What raft would say. */
-    private record Log(MemoryState state, AtomicLong first, AtomicLong installed) implements SnapshotLog {
+    private record Log(MemoryState state, AtomicLong first, AtomicLong installed, AtomicReference<String> suspended) implements SnapshotLog {
         @Override
         public long commitIndex() {
             return state.position();
@@ -63,6 +64,16 @@ class SnapshotsTest {
         }
 
         @Override
+        public String suspension() {
+            return suspended.get();
+        }
+
+        @Override
+        public boolean replace(SnapshotRecord snapshot) {
+            return install(snapshot);
+        }
+
+        @Override
         public boolean install(SnapshotRecord snapshot) {
             state.install(() -> { });
             installed.set(snapshot.index());
@@ -72,7 +83,7 @@ class SnapshotsTest {
 
     private final class Peer {
         private final MemoryState state = new MemoryState();
-        private final Log log = new Log(state, new AtomicLong(), new AtomicLong());
+        private final Log log = new Log(state, new AtomicLong(), new AtomicLong(), new AtomicReference<>());
         private final FakeHost host = network.host(TestNode.generate(null, null));
         private final Path folder;
         private final Snapshots snapshots;
@@ -136,6 +147,29 @@ class SnapshotsTest {
             long at = a.equals(leader.host.id()) ? sent.getAndAdd(bytes.remaining()) : 0;
             return at > from && at <= to;
         });
+    }
+
+    @Test
+    void aSuspendedPeerGivesNoSnapshotAndNeverItsOldOne() {
+        untilInstalled();
+        leader.log.suspended.set("its pinset is wrong");
+        leader.snapshots.withdraw();
+        until("it refuses", () -> refetch().contains("its pinset is wrong"));
+
+        leader.state.apply(List.of(PinChange.remove(pin(0).cid())), PINS, true);
+        leader.log.suspended.set(null);
+        until("it gives one", () -> refetch().isEmpty());
+        assertThat(follower.state.count()).isEqualTo(PINS - 1);
+    }
+
+    /** @return why it failed; empty if it did not */
+    private String refetch() {
+        try {
+            follower.snapshots.replace(leader.host.id());
+            return "";
+        } catch (IOException e) {
+            return e.getMessage();
+        }
     }
 
     @Test
