@@ -14,12 +14,35 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} is not ready. GET /health/ready says why."
+      - alert: HoldfastContentLost
+        expr: max by (job) (holdfast_pins_without_copy{safety="lost"}) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} pins have lost every copy. Run holdfast exec lost, then add them again or restore a backup."
+      - alert: HoldfastContentUnreachable
+        expr: max by (job) (holdfast_pins_without_copy{safety="unreachable"}) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} pins have no reachable copy while peers are down. Run holdfast exec lost, and start those peers."
       - alert: HoldfastPinsShort
         expr: max by (job) (holdfast_pins_short) > 0
         for: 15m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $value }} pins have too few peers. Join another peer."
+          summary: "{{ $value }} pins have too few copies. The web console says why."
+      - alert: HoldfastCopiesDamaged
+        expr: holdfast_copies_damaged > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has not repaired {{ $value }} damaged copies. Run holdfast exec damaged."
+      - alert: HoldfastDamageFound
+        expr: increase(holdfast_damage_found_total[1d]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has found damaged copies within a day. Check its disk."
       - alert: HoldfastDaemonDown
         expr: holdfast_ipfs_up == 0
         for: 5m

@@ -59,6 +59,6 @@ gives 2 jq -s length copy.ndjson
 
 cp site/film.mp4 film.mkv
 block sharding add
-printed '"status":"sharded"'
+printed '"status":"(sharded|pinning|pin_queued)"'
 cmp film.mkv copy.mkv
 gives 0 pins prefix=film

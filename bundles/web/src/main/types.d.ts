@@ -2,13 +2,15 @@
 
 type Tone = '' | 'act' | 'work' | 'muted';
 type Params = Record<string, string | undefined>;
-type Reason = 'failed' | 'away' | 'daemon' | 'full' | 'unallocated' | 'behind' | 'pinning';
+type Safety = 'lost' | 'never_arrived' | 'unreachable' | 'short' | 'safe';
+type Reason = 'damaged' | 'failed' | 'away' | 'daemon' | 'full' | 'unallocated' | 'behind' | 'pinning';
 
 interface Shortage { reason: Reason; peer?: string }
 interface Share { allocated: number; immovable: number; only_here: number }
 
 interface Census {
   at: string; current: boolean; pins: number; short: number; unavailable: number; everywhere: number; moving: number;
+  lost: number; never_arrived: number; unreachable: number;
   reasons: (Shortage & { pins: number })[];
   peers: Record<string, Share | undefined>;
 }
@@ -25,7 +27,10 @@ interface Growth { seconds: number[]; pins: number[]; bytes_added: number[] }
 
 /** Enough of a pin to act on it. */
 interface PinRef { cid: string; name: string; holders: string[] }
-interface PinRow extends PinRef { type: string; created: string; wanted: number; moving: boolean; shortages: Shortage[] }
+interface PinRow extends PinRef {
+  type: string; created: string; names: string[]; safety: Safety; wanted: number; moving: boolean; shortages: Shortage[];
+  shard?: string; size?: number; verified_at?: string;
+}
 
 interface Pin {
   cid: string; name: string; type: string; mode: string; timestamp: string; expire_at: string;
@@ -34,14 +39,21 @@ interface Pin {
 
 interface PinOnPeer {
   peer: string; error: string; status?: string; attempts?: number; next_attempt_ms?: number; size?: number; blocks?: number; fetched?: number;
+  verified_at?: string; damage?: string; kept_for?: string;
 }
 
-interface Explanation { place: string; peers: { peer: string; holds: boolean; objection: string }[] }
+interface PeerCopy { cid: string; name: string; damage: string; kept_for: string; since?: string }
+interface PeerCopies {
+  peer: string; error?: string; damaged?: number; kept?: number; leaving?: string; damaged_copies?: PeerCopy[]; kept_copies?: PeerCopy[];
+  scrub?: { begun?: string; ended?: string; on_demand: boolean; visited: number; total: number; bytes: number; damaged: number };
+}
+
+interface Explanation { place: string; peers: { peer: string; allocated: boolean; objection: string }[] }
 interface Balance { pins: number; bytes: number; peers: { peer: string; pins: number; bytes: number }[] }
 
 interface MemberEvent {
   member: string; kind: string; at: string; peer?: string; status?: string; error?: string; part?: string; variant?: string; before?: string;
-  result?: string;
+  cid?: string; count?: string; phase?: string; result?: string;
 }
 
 interface Part {

@@ -6,6 +6,7 @@ import { nameOf, peerOf } from './core/cluster.js';
 import { bus, redraw, state, toast } from './core/state.js';
 import { dropped } from './core/upload.js';
 import { html, render } from './lib/lit-html/lit-html.js';
+import { contentPage } from './pages/content.js';
 import { failure, loginForm, readinessNotice, staleNotice } from './pages/notices.js';
 import { overviewPage } from './pages/overview.js';
 import { partsPage } from './pages/parts.js';
@@ -21,6 +22,7 @@ const STALE_MS = 8000;
 const TABS = [
   { path: '', title: 'Overview', page: overviewPage },
   { path: 'pins', title: 'Pins', page: pinsPage },
+  { path: 'content', title: 'Content', page: contentPage },
   { path: 'peers', title: 'Peers', page: peersPage },
   { path: 'parts', title: 'Parts', page: partsPage },
 ];
@@ -75,7 +77,7 @@ async function load() {
 async function follow() {
   following = new AbortController();
   try {
-    const response = await open('/events?kind=peer_up,peer_down,leader,ipfs_up,ipfs_down,part', { signal: following.signal });
+    const response = await open('/events?kind=peer_up,peer_down,leader,ipfs_up,ipfs_down,part,drain,peer_removed', { signal: following.signal });
     const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
     for (let chunk = await reader?.read(); chunk?.value; chunk = await reader?.read()) {
       if (chunk.value.includes('event:') && !loading) loadIn(EVENT_PAUSE_MS);

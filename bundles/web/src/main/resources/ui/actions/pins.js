@@ -1,4 +1,4 @@
-// Changes, recovers and unpins one pin or many.
+// Changes, verifies, recovers and unpins one pin or many.
 
 import { explain, get } from '../core/api.js';
 import { nameOf } from '../core/cluster.js';
@@ -7,6 +7,7 @@ import { toast } from '../core/state.js';
 import { html } from '../lib/lit-html/lit-html.js';
 import { badge } from '../widgets/basics.js';
 import { act } from '../widgets/dialog.js';
+import { verified } from './copies.js';
 import { metadataOf, optionFields } from './pin-options.js';
 
 const NAMED = 5;
@@ -28,6 +29,17 @@ function unpin(pins) {
       Their next garbage collection deletes the content, unless another pin holds it.</p>`,
     calls: () => pins.map((pin) => ({ label: labelOf(pin), method: 'DELETE', path: `/pins/${pin.cid}`, command: ['unpin', pin.cid] })),
     done: () => badge('Unpinned', ''),
+  });
+}
+
+/** @param {PinRef[]} pins */
+function verify(pins) {
+  act({
+    title: `Verify ${count(pins.length, 'pin')}`,
+    verb: 'Verify',
+    content: () => html`${names(pins)}<p>Each peer reads its whole copy and checks every block. It repairs a damaged copy from the others.</p>`,
+    calls: () => pins.map((pin) => ({ label: labelOf(pin), method: 'POST', path: `/pins/${pin.cid}/verify`, command: ['verify', pin.cid] })),
+    done: verified,
   });
 }
 
@@ -80,5 +92,6 @@ async function change(pins) {
 /** @param {PinRef[]} pins */
 export const pinButtons = (pins) => html`
   <button ?disabled=${!pins.length} @click=${() => change(pins).catch((error) => toast(explain(error)))}>Change</button>
+  <button ?disabled=${!pins.length} @click=${() => verify(pins)}>Verify</button>
   <button ?disabled=${!pins.length} @click=${() => recover(pins)}>Recover</button>
   <button ?disabled=${!pins.length} @click=${() => unpin(pins)}>Unpin</button>`;

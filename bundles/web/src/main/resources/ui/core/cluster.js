@@ -69,6 +69,7 @@ export function shortageWords({ reason, peer }, pins) {
   const where = peer ? ` on ${nameOf(peer)}` : '';
   const away = peerOf(peer)?.away_seconds;
   return {
+    damaged: `${pins === 1 ? 'is' : 'are'} damaged${where}`,
     failed: `failed${where}`,
     away: `${wait} for ${nameOf(peer)}${away === undefined ? '' : `, away for ${duration(away)}`}`,
     daemon: `${wait} for the IPFS daemon${where}`,
@@ -81,3 +82,13 @@ export function shortageWords({ reason, peer }, pins) {
 
 /** @param {number} held @param {number} wanted */
 export const copiesWords = (held, wanted) => `${held} of ${count(wanted, 'copy', 'copies')}`;
+
+/** Why a pin has no copy: the words for one pin, and for many. */
+export const WITHOUT_COPY = /** @type {const} */ ([
+  ['lost', 'is lost', 'are lost'],
+  ['never_arrived', 'has never arrived', 'have never arrived'],
+  ['unreachable', 'is unreachable', 'are unreachable'],
+]);
+
+/** Empty if the pin has a copy. @param {PinRow} pin */
+export const lossWords = ({ safety }) => WITHOUT_COPY.find(([value]) => value === safety)?.[1] ?? '';

@@ -2,7 +2,7 @@
 
 import { invitation } from '../actions/add.js';
 import { get } from '../core/api.js';
-import { failed, nameOf, present, queued, secondsUntilFull, shortageWords, toneOf } from '../core/cluster.js';
+import { failed, nameOf, present, queued, secondsUntilFull, shortageWords, toneOf, WITHOUT_COPY } from '../core/cluster.js';
 import { bytes, count, duration, number, sum } from '../core/format.js';
 import { commandsOf } from '../core/shell.js';
 import { state } from '../core/state.js';
@@ -17,6 +17,7 @@ const DAY = 86400;
 
 /** @type {Record<Reason, string>} */
 const NEXT_STEP = {
+  damaged: 'The peers repair a damaged copy from a good one.',
   failed: 'Open a failed pin to read its error.',
   away: 'Start the peer again, or remove it on the Peers page if it is gone for good.',
   daemon: 'Start the IPFS daemon again.',
@@ -32,12 +33,14 @@ function lacking(copies, age) {
   const parts = reasons.slice(0, MAX_REASONS).map((one, i) =>
     [i ? '; ' : '', pinsLink({ status: one.reason, peer: one.peer }, `${number(one.pins)} ${shortageWords(one, one.pins)}`)]);
   const more = reasons.length > MAX_REASONS ? `; and ${count(reasons.length - MAX_REASONS, 'more reason')}` : '';
-  const confirmed = reasons.every(({ reason }) => reason !== 'behind');
+  const losses = WITHOUT_COPY.filter(([safety]) => copies[safety])
+    .map(([safety, one, many], i) => [i ? '; ' : '', pinsLink({ status: safety }, count(copies[safety], one, many))]);
   const risk = unavailable
-    ? html`<strong class=${toneOf(reasons)}>${count(unavailable, 'pin has', 'pins have')} no reachable copy.</strong>`
-    : confirmed ? 'Every pin still has at least one copy.' : '';
+    ? html`<strong class=${toneOf(reasons)}>${count(unavailable, 'pin has', 'pins have')} no reachable copy:</strong> ${losses}.`
+    : 'Every pin still has at least one copy.';
+  const step = copies.lost ? 'Add lost content again, or restore it from a backup.' : NEXT_STEP[reasons[0].reason];
   return answer(toneOf(reasons), html`${pinsLink({ status: 'short' }, `${count(short, 'pin lacks', 'pins lack')} a copy`)}: ${parts}${more}`,
-    html`${risk} ${NEXT_STEP[reasons[0].reason]} ${age}`);
+    html`${risk} ${step} ${age}`);
 }
 
 function verdict() {
@@ -82,6 +85,6 @@ export async function overviewPage(_route, _overview, signal) {
   return () => html`${verdict()}
     <section><h2>Peers</h2>${peerTable()}${forecast()}</section>
     ${curves(growth)}
-    <section><h2>Lately</h2>${eventList(events)}</section>
+    <section><h2>Lately</h2>${eventList(events, true)}</section>
     ${commands(commandsOf([{ path: '/overview', command: ['count'] }]))}`;
 }

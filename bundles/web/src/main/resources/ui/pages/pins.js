@@ -4,13 +4,13 @@ import { invitation } from '../actions/add.js';
 import { metadataOf } from '../actions/pin-options.js';
 import { pinButtons } from '../actions/pins.js';
 import { get, withQuery } from '../core/api.js';
-import { copiesWords, nameOf, shortageWords, toneOf } from '../core/cluster.js';
+import { copiesWords, lossWords, nameOf, shortageWords, toneOf } from '../core/cluster.js';
 import { count, number } from '../core/format.js';
 import { commandsOf } from '../core/shell.js';
 import { redraw, state } from '../core/state.js';
 import { keyed } from '../lib/lit-html/directives/keyed.js';
 import { html } from '../lib/lit-html/lit-html.js';
-import { answer, badge, commands, copyable, formValues, peerOptions, pinsLink, table, time } from '../widgets/basics.js';
+import { answer, badge, commands, copyable, formValues, peerOptions, pinsLink, sizeOf, table, time, verifiedWhen } from '../widgets/basics.js';
 
 const CID = /^(?:\/ipfs\/|ipfs:\/\/)?(Qm[1-9A-Za-z]{44}|ba[a-z2-7]{50,}|z[1-9A-Za-z]{46,})$/;
 const NAMED = 3;
@@ -20,6 +20,11 @@ const STATUSES = [
   ['', 'Any', ''],
   ['safe', 'Has its copies', 'pinned'],
   ['short', 'Lacks a copy', 'error,pin_queued,pinning'],
+  ['unavailable', 'Has no copy', ''],
+  ['lost', 'Lost', ''],
+  ['never_arrived', 'Never arrived', ''],
+  ['unreachable', 'Unreachable', ''],
+  ['damaged', 'Damaged', ''],
   ['failed', 'Failed', 'pin_error,unexpectedly_unpinned'],
   ['pinning', 'Being pinned', 'pin_queued,pinning'],
   ['away', 'Peer is away', ''],
@@ -64,11 +69,18 @@ function checkbox(label, pins) {
 const some = (texts, separator) => texts.slice(0, NAMED).join(separator) + (texts.length > NAMED ? ` and ${texts.length - NAMED} more` : '');
 
 /** @param {PinRow} pin */
-function copies({ holders, wanted, shortages, moving }) {
-  if (!wanted) return badge('In shards', 'muted');
-  return html`${badge(copiesWords(holders.length, wanted), toneOf(shortages))}
-    <small>${some(shortages.map((shortage) => shortageWords(shortage, 1)), '; ') || (moving ? 'is moving' : '')}</small>`;
+export function copiesCell(pin) {
+  const { holders, wanted, shortages, moving, shard } = pin;
+  if (!wanted) return badge('All shards are safe', '');
+  const reasons = [lossWords(pin), ...shortages.map((shortage) => shortageWords(shortage, 1))].filter(Boolean);
+  return html`${badge(`${shard ? 'A shard has ' : ''}${copiesWords(holders.length, wanted)}`, toneOf(shortages))}
+    <small>${some(reasons, '; ') || (moving ? 'is moving' : '')}</small>`;
 }
+
+/** @param {PinRow} pin */
+export const nameCell = ({ cid, name, names, type }) =>
+  html`<a href="#/pins/${cid}"><bdi>${name.trim() || 'Unnamed'}</bdi></a>${names.filter((other) => other !== name).map((other) =>
+    html`<small>${type === 'pin' || type === 'meta-pin' ? 'also' : 'part of'} <bdi>${other}</bdi></small>`)}`;
 
 /** @param {PinRow[]} pins */
 function results(pins) {
@@ -78,10 +90,12 @@ function results(pins) {
       <div class="row">${pinButtons(chosen)}</div></div>
     ${table(pins, (pin) => pin.cid, [
       ['Select', 'check', (pin) => checkbox(`Select ${pin.name || pin.cid}`, [pin])],
-      ['Name', 'name', (pin) => html`<a href="#/pins/${pin.cid}"><bdi>${pin.name.trim() || 'Unnamed'}</bdi></a>`],
-      ['Copies', '', copies],
+      ['Name', 'name', nameCell],
+      ['Copies', '', copiesCell],
       ['Held by', '', (pin) => some(pin.holders.map(nameOf).sort(), ', ')],
       ['CID', '', (pin) => copyable(pin.cid)],
+      ['Size', 'number', sizeOf],
+      ['Verified', 'number', verifiedWhen],
       ['Added', 'number', (pin) => time(pin.created)],
     ])}
   </section>`;

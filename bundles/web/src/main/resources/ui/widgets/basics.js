@@ -2,7 +2,7 @@
 
 import { withQuery } from '../core/api.js';
 import { byName, nameOf } from '../core/cluster.js';
-import { duration, shorten } from '../core/format.js';
+import { bytes, duration, shorten } from '../core/format.js';
 import { state, toast } from '../core/state.js';
 import { repeat } from '../lib/lit-html/directives/repeat.js';
 import { html } from '../lib/lit-html/lit-html.js';
@@ -66,6 +66,13 @@ export function time(iso) {
   const relative = seconds < -5 ? `in ${duration(-seconds)}` : `${duration(seconds)} ago`;
   return html`<button type="button" class="plain" title=${exact} @click=${() => toast(exact)}><time class="muted" datetime=${iso}>${relative}</time></button>`;
 }
+
+/** @param {PinRow} pin */
+export const sizeOf = ({ size, verified_at }) =>
+  size === undefined ? html`<span class="muted">unknown</span>` : html`${bytes(size)}${verified_at ? '' : html`<small>as declared</small>`}`;
+
+/** @param {PinRow} pin */
+export const verifiedWhen = ({ verified_at }) => (verified_at ? time(verified_at) : html`<span class="muted">no verified copy</span>`);
 
 /**
  * A table that turns into cards on a narrow screen. The key keeps focus and clicks on a row while others come and go.

@@ -2,6 +2,7 @@ package io.holdfast.cluster.internal;
 
 import io.holdfast.cluster.internal.add.Additions;
 import io.holdfast.cluster.internal.add.FirstCopy;
+import io.holdfast.cluster.internal.census.CensusService;
 import io.holdfast.cluster.internal.listing.MemberListing;
 import io.holdfast.cluster.internal.listing.PinsetFeed;
 import io.holdfast.cluster.internal.listing.StatusListing;
@@ -46,6 +47,7 @@ import io.holdfast.model.StatusCounts;
 import io.holdfast.model.StatusQuery;
 import io.holdfast.spi.claim.PinPatch;
 import io.holdfast.spi.claim.TrashService;
+import io.holdfast.spi.census.Census;
 import io.holdfast.spi.cluster.AddParams;
 import io.holdfast.spi.cluster.Adder;
 import io.holdfast.spi.cluster.Cluster;
@@ -136,6 +138,7 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
     private final Obstacles obstacles;
     private volatile ClusterConfig config;
     private volatile Placement placement;
+    private volatile CensusService census;
     private ScheduledThreadPoolExecutor timer;
     private TrackerDispatch dispatch;
     private Insistence otherDaemon;
@@ -207,6 +210,17 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
     void removePlacement(Placement removed) {
         if (placement == removed) {
             placement = null;
+        }
+    }
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
+    public void addCensus(CensusService added) {
+        census = added;
+    }
+
+    void removeCensus(CensusService removed) {
+        if (census == removed) {
+            census = null;
         }
     }
 
@@ -414,7 +428,12 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
     @Override
     public CompletionStage<GlobalPinInfo> status(Cid cid, boolean local) {
         return readPin(() -> local ? tracker.call(t -> t.status(cid)).thenApply(i -> statuses.single(cid, i, true))
-                : members.status(cid, config.followerMode()));
+                : members.status(cid, config.followerMode()).thenCompose(this::withWorstShard));
+    }
+
+    private CompletionStage<GlobalPinInfo> withWorstShard(GlobalPinInfo info) {
+        CensusService copies = census;
+        return copies == null || config.followerMode() ? CompletableFuture.completedFuture(info) : copies.withWorstShard(info);
     }
 
     @Override
@@ -507,6 +526,11 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
     @Override
     public Optional<Placement> placement() {
         return Optional.ofNullable(placement);
+    }
+
+    @Override
+    public Optional<Census> census() {
+        return Optional.ofNullable(census);
     }
 
     @Override

@@ -2,6 +2,9 @@ package io.holdfast.console.internal;
 
 import io.holdfast.model.Cid;
 import io.holdfast.model.PeerId;
+import io.holdfast.spi.census.Copy;
+import io.holdfast.spi.census.CopyStatus;
+import io.holdfast.spi.census.PinReport;
 import io.holdfast.spi.cluster.Cluster;
 import io.holdfast.spi.placement.Balance;
 import io.holdfast.spi.placement.Explanation;
@@ -11,6 +14,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
@@ -39,7 +43,7 @@ public final class PlacementCommands {
         placement(HoldfastCommands.out(session), words);
     }
 
-    @Descriptor("why a pin is where it is, and where it would be if it were new: explain <cid>")
+    @Descriptor("shows the copies of a pin, why it is there, and where it would be if it were new: explain <cid>")
     public void explain(CommandSession session, String[] words) {
         explain(HoldfastCommands.out(session), words);
     }
@@ -79,18 +83,27 @@ public final class PlacementCommands {
             throw new CommandException("explain: " + e.getMessage());
         }
         Explanation why = WAITING.of(service().explain(cid));
+        Optional<PinReport> report = WAITING.of(CensusCommands.census(cluster).report(cid));
+        report.ifPresent(found -> out.println(CensusCommands.verdict(found.copies()) + "; " + CensusCommands.size(found)));
         String copies =
                 why.min() == -1 ? "every peer" : why.min() == why.max() ? why.min() + " peers" : why.min() + " to " + why.max() + " peers";
-        out.println((why.isPinned() ? "pinned on " : "not pinned; a pin on ") + copies
+        out.println((why.isPinned() ? "should be on " : "not pinned; a pin on ") + copies
                 + (why.rule().isEmpty() ? "" : " where " + Texts.printable(why.rule())));
-        Table table = new Table("PEER", "ID", "HOLDS IT", "A NEW COPY");
+        boolean isShard = report.filter(found -> found.copies().shard() != null).isPresent();
+        String absent = report.filter(found -> found.copies().wanted() == 0).isPresent() ? "-" : "no";
+        Table table = new Table("PEER", "ID", isShard ? "HOLDS THE SHARD" : "HOLDS IT", "A NEW COPY");
         for (Explanation.OnPeer peer : why.peers()) {
-            table.row(Texts.printable(peer.name()), peer.peer().toString(), peer.holds() ? "yes" : "no",
+            String holds = report.flatMap(found -> found.copies().on(peer.peer())).map(PlacementCommands::holds).orElse(absent);
+            table.row(Texts.printable(peer.name()), peer.peer().toString(), holds,
                     peer.objection().isEmpty() ? "yes" : "no: " + Texts.printable(peer.objection()));
         }
         out.print(table);
         out.println(why.refusal().isEmpty() ? "a new pin would be on: " + why.anew()
                 : "a new pin would be refused: " + Texts.printable(why.refusal()));
+    }
+
+    private static String holds(Copy copy) {
+        return copy.status() == CopyStatus.PINNED ? "yes" : (copy.status().isWhole() ? "yes, " : "no, ") + CensusCommands.words(copy);
     }
 
     void drain(PrintStream out, String... words) {

@@ -3,6 +3,11 @@ package io.holdfast.console.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.model.Pin;
+import io.holdfast.model.PinOptions;
+import io.holdfast.spi.census.Copy;
+import io.holdfast.spi.census.CopyStatus;
+import io.holdfast.spi.census.Safety;
 import io.holdfast.testkit.api.FakeCluster;
 import io.holdfast.testkit.placement.FakePlacement;
 import io.holdfast.testkit.state.TestPins;
@@ -42,10 +47,30 @@ class PlacementCommandsTest {
 
     @Test
     void aPinIsExplained() {
+        cluster.census.with(Pin.of(TestPins.cid(1)), Safety.SAFE, new Copy(FakePlacement.FIRST, CopyStatus.PINNED, ""));
         commands.explain(out, TestPins.cid(1).toString());
-        assertThat(said()).startsWith("pinned on 1 to 2 peers where region:eu\n").containsPattern("ams-1 .* yes +yes")
+        assertThat(said())
+                .startsWith("safe: 1 of 1 copy; 1000 bytes as declared, no verified copy\nshould be on 1 to 2 peers where region:eu\n")
+                .containsPattern("ams-1 .* yes +yes")
                 .containsPattern("ams-2 .* no +no: its IPFS daemon is full or away")
                 .endsWith("a new pin would be on: [" + FakePlacement.FIRST + "]\n");
+    }
+
+    @Test
+    void aLostPinIsExplainedAndListed() {
+        CensusCommands census = new CensusCommands(cluster);
+        census.lost(out);
+        assertThat(said()).isEqualTo("every pin has a copy\n");
+        cluster.census.with(Pin.of(TestPins.cid(1), PinOptions.DEFAULT.withName("film")), Safety.LOST,
+                new Copy(FakePlacement.FIRST, CopyStatus.DAMAGED, "a block is altered"));
+        commands.explain(out, TestPins.cid(1).toString());
+        assertThat(said()).startsWith("lost: 0 of 1 copy").containsPattern("ams-1 .* no, damaged: a block is altered +yes");
+        census.lost(out);
+        assertThat(said().lines()).containsExactly(TestPins.cid(1) + " | lost | film",
+                "    > " + FakePlacement.FIRST + ": damaged: a block is altered", "1 pin without a copy");
+        census.lost(out, "--safety", "unreachable");
+        assertThat(said()).isEqualTo("0 pins without a copy\n");
+        assertThatThrownBy(() -> census.lost(out, "--safety", "gone")).hasMessageContainingAll("gone", "expected lost, never_arrived");
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.holdfast.spi.event.EventFilter;
 import io.holdfast.spi.event.EventKind;
 import io.holdfast.spi.event.EventListener;
 import io.holdfast.spi.event.Events;
+import io.holdfast.spi.event.Events.Told;
 import io.holdfast.spi.metric.MetricSink;
 import io.holdfast.spi.metric.MetricSource;
 import io.holdfast.spi.state.PinChange;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -41,6 +43,7 @@ public final class EventBoard implements Events, EventListener, PinsetListener, 
     private final Clock clock;
     private final Ids ids;
     private final Ring ring;
+    private final FailedPins failedPins;
     private final Set<Reader> readers = ConcurrentHashMap.newKeySet();
     private final ExecutorService thread = Executors.newSingleThreadExecutor(r -> {
         Thread t = new Thread(r, "holdfast-events");
@@ -57,6 +60,7 @@ public final class EventBoard implements Events, EventListener, PinsetListener, 
         this.clock = clock;
         this.ids = new Ids(clock.millis());
         this.ring = new Ring(kept, thread, () -> readers.forEach(Reader::look));
+        this.failedPins = new FailedPins(ring::publish, CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES));
     }
 
     /** Ends all readers' feeds, so that their clients come back to the next board. */
@@ -75,6 +79,7 @@ public final class EventBoard implements Events, EventListener, PinsetListener, 
     public void happened(Event event) {
         if (event.cid() == null || event.cid().size() <= MAX_CID_BYTES) {
             ring.publish(event);
+            failedPins.note(event);
         }
     }
 

@@ -59,7 +59,8 @@ class EventBoardTest {
             board.happened(Event.status(NOW, A, TrackerStatus.PIN_ERROR, "no such block"));
             List<Told> told = next(feed);
             assertThat(told).extracting(t -> t.event().kind())
-                    .containsExactly(EventKind.PIN_ADDED, EventKind.PIN_REMOVED, EventKind.PINSET_REPLACED, EventKind.STATUS);
+                    .containsExactly(EventKind.PIN_ADDED, EventKind.PIN_REMOVED, EventKind.PINSET_REPLACED, EventKind.STATUS,
+                            EventKind.PIN_FAILED);
             assertThat(told.get(0).event()).isEqualTo(new Event(EventKind.PIN_ADDED, NOW, A, Map.of("name", "film")));
             assertThat(told.get(3).event().about()).isEqualTo(Map.of("status", "pin_error", "error", "no such block"));
         }

@@ -13,9 +13,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -107,7 +109,14 @@ public final class MetricsApi implements Api {
             response.setHeader("Allow", "GET");
             return Answer.send(response, HttpServletResponse.SC_METHOD_NOT_ALLOWED, TEXT, "405 expected GET\n".getBytes(StandardCharsets.US_ASCII));
         }
-        return Answer.send(response, HttpServletResponse.SC_OK, TextSink.CONTENT_TYPE, collect());
+        return refresh().thenCompose(done -> Answer.send(response, HttpServletResponse.SC_OK, TextSink.CONTENT_TYPE, collect()));
+    }
+
+    /** A source that fails or is late tells its previous figures. */
+    private CompletableFuture<?> refresh() {
+        return CompletableFuture.allOf(sources.stream()
+                .map(source -> CompletableFuture.completedFuture(source).thenCompose(each -> each.refresh().thenApply(done -> true)))
+                .toArray(CompletableFuture[]::new)).orTimeout(1, TimeUnit.SECONDS).exceptionally(e -> null);
     }
 
     private byte[] collect() {

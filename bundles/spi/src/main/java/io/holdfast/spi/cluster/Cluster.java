@@ -21,6 +21,7 @@ import io.holdfast.spi.claim.PinPatch;
 import io.holdfast.spi.claim.TrashService;
 import io.holdfast.spi.consensus.FormerPins;
 import io.holdfast.spi.consensus.PinsetComparison;
+import io.holdfast.spi.census.Census;
 import io.holdfast.spi.host.Host;
 import io.holdfast.spi.placement.Placement;
 import io.holdfast.spi.request.PinRequestService;
@@ -209,6 +210,11 @@ public interface Cluster {
 
     /** Where the pins are that not every member holds; empty while nobody looks after that. */
     default Optional<Placement> placement() {
+        return Optional.empty();
+    }
+
+    /** The count of real copies; empty while the core starts or stops. */
+    default Optional<Census> census() {
         return Optional.empty();
     }
 

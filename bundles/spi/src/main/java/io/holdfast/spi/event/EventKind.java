@@ -38,7 +38,13 @@ public enum EventKind {
     /** This peer's damaged copy of a pin is whole again. */
     REPAIR,
     /** The comparison of this peer's pinset with the other members' has another {@code result}; {@code detail} explains it. */
-    PINSET_COMPARED;
+    PINSET_COMPARED,
+    /** A pin failed on this peer: {@code error}. Retries are left out. Without a CID, it stands for {@code count} more pins. */
+    PIN_FAILED,
+    /** The drain of a {@code peer} has reached a {@code phase}: {@code begun}, {@code done} or {@code stopped}. */
+    DRAIN,
+    /** A {@code peer} is no member any more. */
+    PEER_REMOVED;
 
     private final String text = name().toLowerCase(Locale.ROOT);
 

@@ -1,5 +1,7 @@
 package io.holdfast.spi.metric;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
@@ -10,4 +12,12 @@ import org.osgi.annotation.versioning.ConsumerType;
 public interface MetricSource {
     /** Tells the figures of this moment. Any thread, maybe several at once; must not block. */
     void collect(MetricSink sink);
+
+    /**
+     * Begins to update figures that take time to find. A scrape calls this on whiteboard services, and waits up to a second for the result
+     * before it calls {@link #collect}. Must not block. By default there is nothing to update.
+     */
+    default CompletionStage<?> refresh() {
+        return CompletableFuture.completedFuture(null);
+    }
 }

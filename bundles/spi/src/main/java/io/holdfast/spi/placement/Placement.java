@@ -43,6 +43,6 @@ public interface Placement {
     /** Begins to move that; completes when it has begun. */
     CompletionStage<Balance> rebalance();
 
-    /** The pins that fewer peers hold than they need, in the order of their CIDs. */
+    /** The pins that have fewer whole copies than they should, as {@link io.holdfast.spi.census.Census#shortPins} lists them. */
     Feed<Pin> shortOfCopies();
 }

@@ -24,6 +24,7 @@ import io.holdfast.model.TrackerStatus;
 import io.holdfast.spi.claim.PinPatch;
 import io.holdfast.spi.claim.RemovedPin;
 import io.holdfast.spi.claim.TrashService;
+import io.holdfast.spi.census.Census;
 import io.holdfast.spi.cluster.AddParams;
 import io.holdfast.spi.cluster.Adder;
 import io.holdfast.spi.cluster.Cluster;
@@ -36,6 +37,7 @@ import io.holdfast.spi.stream.Feed;
 import io.holdfast.spi.stream.Feeds;
 import io.holdfast.spi.tracker.HeldUnpins;
 import io.holdfast.testkit.node.TestNode;
+import io.holdfast.testkit.placement.FakeCensus;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Comparator;
@@ -80,6 +82,8 @@ public final class FakeCluster implements Cluster {
     public volatile CompletionStage<Void> synced = CompletableFuture.completedFuture(null);
     /** Who looks after where pins are; null = nobody. */
     public volatile Placement placement;
+    /** The count of copies. It knows no pin until a test puts one in. */
+    public final FakeCensus census = new FakeCensus();
     /** What clients have asked to keep pinned. */
     public final FakeRequests requests = new FakeRequests();
     /** Only {@link #unpinReplaced} and the test put pins into it. */
@@ -119,6 +123,11 @@ public final class FakeCluster implements Cluster {
     @Override
     public Optional<Placement> placement() {
         return Optional.ofNullable(placement);
+    }
+
+    @Override
+    public Optional<Census> census() {
+        return Optional.of(census);
     }
 
     private <T> CompletionStage<T> give(T value) {

@@ -54,6 +54,9 @@ class WebClusterIT {
             visitor.follows("Pins").follows("single").sees("Chosen under the rule peer:ams-2");
             visitor.presses("Change").types("Metadata", "holdfast/place=").confirms("Change", "Changed");
             visitor.drops(photos).sees("150 files").presses("Upload").follows("photos").sees("photos has 3 of 3 copies");
+            visitor.presses("Verify").confirms("Verify", "3 copies are whole");
+            visitor.follows("Content").sees("Every pin has a copy").presses("Verify all").confirms("Verify", "Started on 3 peers");
+            visitor.sees("Ended").findsItAccessible();
             visitor.follows("Parts").chooses("peer", "ams-2").presses("Show").sees("parts of ams-2");
             visitor.presses("Use map").confirms("Swap", "map serves");
             visitor.follows("Overview").sees("All 2 pins have their copies").sees("ams-2 swapped its tracker from durable to map");

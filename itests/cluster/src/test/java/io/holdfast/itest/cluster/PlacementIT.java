@@ -160,7 +160,7 @@ class PlacementIT {
         HttpResponse<String> removed = c.node().delete("/peers/" + c.id);
         assertThat(removed.statusCode()).as(removed.body()).isEqualTo(204);
         eachIsOn(without(c));
-        assertThat(a.node().get("/pins?short=true").body()).isEmpty();
+        eventually("no pin is short", BOUND, () -> a.node().get("/pins?short=true").body(), String::isEmpty);
         assertThat(c.node().exec("holdfast:join " + a.address())).startsWith(PEERS + " members:");
         assertThat(a.node().post("/pins/" + one + "?replication-min=1&replication-max=1&user-allocations=" + c.id).statusCode())
                 .isEqualTo(200);

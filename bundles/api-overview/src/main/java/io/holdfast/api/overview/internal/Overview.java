@@ -1,8 +1,6 @@
 package io.holdfast.api.overview.internal;
 
 import io.holdfast.api.engine.Timer;
-import io.holdfast.api.overview.internal.copies.Census;
-import io.holdfast.api.overview.internal.copies.PinSearch;
 import io.holdfast.api.overview.internal.peers.Fields;
 import io.holdfast.api.overview.internal.peers.LocalPeer;
 import io.holdfast.api.overview.internal.peers.PeerCalls;
@@ -12,6 +10,7 @@ import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
 import io.holdfast.spi.api.Listeners;
+import io.holdfast.spi.census.Census;
 import io.holdfast.spi.cluster.Cluster;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.event.Events;
@@ -24,12 +23,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
@@ -43,10 +38,6 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 /** Looks at the whole cluster for the routes, and answers the other members' questions. It asks nobody unless a client asks. */
 @Component(service = {Overview.class, RpcEndpoint.class}, immediate = true)
 public final class Overview implements RpcEndpoint {
-    /** One census and some searches. */
-    private static final int THREADS = 4;
-    private static final int MAX_WAITING_SEARCHES = 64;
-
     private final Node node;
     private final Cluster cluster;
     private final LocalPeer local;
@@ -55,10 +46,6 @@ public final class Overview implements RpcEndpoint {
     private final Summary summary;
     private final History history = new History();
     private final Timer timer = new Timer("overview");
-    private final ThreadPoolExecutor scans = new ThreadPoolExecutor(THREADS, THREADS, 1, TimeUnit.MINUTES,
-            new ArrayBlockingQueue<>(MAX_WAITING_SEARCHES), work -> new Thread(null, work, "holdfast-overview", 0, false), (work, pool) -> {
-                throw new ClusterException.NotReady("too many searches are running: try again", Duration.ofSeconds(1));
-            });
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
     volatile @Nullable Rpc rpc;
@@ -76,15 +63,13 @@ public final class Overview implements RpcEndpoint {
         this.node = node;
         this.cluster = cluster;
         local = new LocalPeer(node, parts, cluster, () -> events, version);
-        calls = new PeerCalls(node.id(), local, cluster, () -> rpc);
+        calls = new PeerCalls(node.id(), local, () -> rpc);
         reports = new PeerReports(parts.part(Consensus.class), calls, clock);
-        summary = new Summary(parts, reports, history,
-                members -> CompletableFuture.supplyAsync(() -> Census.take(cluster, members, calls::statuses), scans), clock);
+        summary = new Summary(parts, reports, history, () -> census().count(), clock);
     }
 
     @Activate
     void start() {
-        scans.allowCoreThreadTimeOut(true);
         // By then the members have published their sizes. A sample that fails leaves a gap.
         timer.after(TimeUnit.SECONDS.toMillis(10), () -> {
             summary.sample();
@@ -95,7 +80,6 @@ public final class Overview implements RpcEndpoint {
     @Deactivate
     void stop() {
         timer.stop();
-        scans.shutdownNow();
     }
 
     @Override
@@ -116,17 +100,17 @@ public final class Overview implements RpcEndpoint {
         return history.toFields();
     }
 
-    /** Cancelling the result ends the search. */
-    CompletionStage<Fields> search(PinSearch search) {
-        AtomicBoolean isOver = new AtomicBoolean();
-        CompletionStage<Fields> page =
-                reports.all().thenApplyAsync(members -> search.run(cluster, members, calls::statuses, isOver::get), scans);
-        page.whenComplete((found, e) -> isOver.set(true));
-        return page;
+    Census census() {
+        return cluster.census().orElseThrow(() -> new ClusterException.NotReady("nobody counts copies now", Duration.ofSeconds(1)));
     }
 
     CompletionStage<Fields> pin(Cid cid) {
-        return askAll(Question.PIN, new Fields().put("cid", cid)).thenApply(peers -> new Fields().put("cid", cid).put("peers", peers));
+        return askAll(Question.PIN, new Fields().put("cid", cid)).thenCombine(census().report(cid),
+                (peers, report) -> new Fields().put("cid", cid).put("peers", peers).put("copies", report.map(CopyFields::of).orElse(null)));
+    }
+
+    CompletionStage<Fields> copies(int limit) {
+        return askAll(Question.COPIES, new Fields().put("limit", limit)).thenApply(peers -> new Fields().put("peers", peers));
     }
 
     /** The latest events of all members, the newest first by each member's own clock. */

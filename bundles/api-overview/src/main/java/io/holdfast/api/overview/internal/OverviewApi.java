@@ -8,13 +8,13 @@ import io.holdfast.api.engine.ListQuery;
 import io.holdfast.api.engine.OpenApiRoute;
 import io.holdfast.api.engine.Query;
 import io.holdfast.api.engine.Router;
-import io.holdfast.api.overview.internal.copies.PinSearch;
 import io.holdfast.api.overview.internal.peers.Fields;
 import io.holdfast.api.overview.internal.peers.Question;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
 import io.holdfast.spi.api.Api;
+import io.holdfast.spi.census.CopyQuery;
 import io.holdfast.spi.node.Node;
 import io.holdfast.spi.part.Parts;
 import jakarta.servlet.http.HttpServletRequest;
@@ -40,6 +40,8 @@ public final class OverviewApi implements Api {
     static final String ROOT = "/overview";
     private static final int DEFAULT_LIMIT = 50;
     private static final int MAX_LIMIT = 1000;
+    /** Each member lists so many. */
+    private static final int MAX_COPIES = 50;
 
     final Router router = new Router();
     private final ApiEngine engine;
@@ -56,11 +58,12 @@ public final class OverviewApi implements Api {
         router.add("GET", ROOT + "/pins", (x, path) -> {
             Query q = Query.parse(x.request.getQueryString());
             ListQuery list = ListQuery.parse(q);
-            PinSearch search = new PinSearch(list.pins(), q.get("status"), peer(q), list.after(), limit(list));
-            x.object(x.whileClientWaits(overview.search(search)), Fields::toBytes);
+            CopyQuery query = CopyFields.query(list, q.get("status"), peer(q));
+            x.object(x.whileClientWaits(overview.census().search(query, limit(list, MAX_LIMIT))), page -> CopyFields.of(page).toBytes());
         });
         route("GET", "/pins/{hash}", (q, path) -> overview.pin(Query.cid(path.get(0))));
-        route("GET", "/events", (q, path) -> overview.events(q.value("cid", "a CID", Cid::parse), limit(ListQuery.parse(q))));
+        route("GET", "/copies", (q, path) -> overview.copies(limit(ListQuery.parse(q), MAX_COPIES)));
+        route("GET", "/events", (q, path) -> overview.events(q.value("cid", "a CID", Cid::parse), limit(ListQuery.parse(q), MAX_LIMIT)));
         route("GET", "/parts", (q, path) -> overview.ask(peer(q), Question.PARTS, new Fields()));
         route("POST", "/parts",
                 (q, path) -> overview.ask(peer(q), Question.SWAP,
@@ -79,9 +82,9 @@ public final class OverviewApi implements Api {
         return q.value("peer", "a peer ID", PeerId::parse);
     }
 
-    private static int limit(ListQuery list) {
-        if (list.limit() > MAX_LIMIT) {
-            throw new ClusterException.Invalid("parameter limit: found " + list.limit() + ", expected at most " + MAX_LIMIT);
+    private static int limit(ListQuery list, int max) {
+        if (list.limit() > max) {
+            throw new ClusterException.Invalid("parameter limit: found " + list.limit() + ", expected at most " + max);
         }
         return list.limit() == 0 ? DEFAULT_LIMIT : list.limit();
     }

@@ -14,7 +14,12 @@ import io.holdfast.model.PinInfoShort;
 import io.holdfast.model.PinOptions;
 import io.holdfast.model.TrackerStatus;
 import io.holdfast.spi.api.Api;
+import io.holdfast.spi.census.Copy;
+import io.holdfast.spi.census.CopyStatus;
+import io.holdfast.spi.census.Safety;
 import io.holdfast.spi.consensus.Consensus;
+import io.holdfast.spi.copy.CopyKeeper;
+import io.holdfast.spi.copy.CopyState;
 import io.holdfast.spi.event.Event;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.monitor.Monitor;
@@ -26,6 +31,7 @@ import io.holdfast.testkit.api.FakeCluster;
 import io.holdfast.testkit.api.OpenApiContract;
 import io.holdfast.testkit.api.RawHttp;
 import io.holdfast.testkit.consensus.FakeConsensus;
+import io.holdfast.testkit.copy.FakeCopyKeeper;
 import io.holdfast.testkit.ipfs.FakeIpfsConnector;
 import io.holdfast.testkit.node.TestNode;
 import io.holdfast.testkit.parts.TestParts;
@@ -66,6 +72,8 @@ class OverviewApiTest {
         FakeCluster cluster = new FakeCluster();
         cluster.pins.put(PIN.cid(), PIN);
         cluster.errors.put(PIN.cid(), "not found");
+        cluster.census.with(PIN, Safety.UNREACHABLE, new Copy(TestNode.PEER, CopyStatus.FAILED, "not found"),
+                new Copy(FakePlacement.SECOND, CopyStatus.AWAY, ""));
         Map<String, Object> tracker = Map.of("freeSpace", 7L,
                 "counts", CompletableFuture.completedFuture(Map.of(TrackerStatus.PIN_ERROR, 1L)),
                 "nextAttempt", CompletableFuture.completedFuture(Optional.of(Duration.ofSeconds(5))),
@@ -74,6 +82,9 @@ class OverviewApiTest {
         parts.with(State.class, new MemoryState()).with(Monitor.class, new FakeMonitor()).with(IpfsConnector.class, new FakeIpfsConnector())
                 .with(Consensus.class, new FakeConsensus(TestNode.PEER, FakePlacement.SECOND))
                 .with(PinTracker.class, stub(PinTracker.class, (self, method, args) -> tracker.get(method.getName())));
+        parts.with(CopyKeeper.class,
+                new FakeCopyKeeper().with(TestNode.PEER,
+                        new CopyState(PIN.cid(), 5, FakeCluster.NOW, "altered", "no proof", FakeCluster.NOW)));
         PartView view =
                 new PartView("tracker", "PinTracker", List.of(new PartView.Variant("map", 1, "b", true, false)), "map", 0, "serving");
         Map<String, Object> swaps = Map.of("view", List.of(view), "use", CompletableFuture.completedFuture(null));
@@ -136,9 +147,15 @@ class OverviewApiTest {
 
         @Override
         protected void askAll() throws IOException {
-            assertThat(ask("GET", "/overview").body()).contains("\"state\":\"away\"", "\"state\":\"up\"", "\"free\":7");
+            assertThat(ask("GET", "/overview").body()).contains("\"state\":\"away\"", "\"state\":\"up\"", "\"free\":7",
+                    "\"short\":1,\"unavailable\":1,\"lost\":0,\"never_arrived\":0,\"unreachable\":1");
+            assertThat(ask("GET", "/overview/pins?status=unreachable").body()).contains("\"size\":1000");
+            assertThat(ask("GET", "/overview/pins?status=lost").body()).contains("\"pins\":[]");
             assertThat(ask("GET", "/overview/pins?status=failed").body()).contains("\"reason\":\"failed\"", "\"reason\":\"away\"");
-            assertThat(ask("GET", "/overview/pins/" + PIN.cid()).body()).contains("\"next_attempt_ms\":5000", "no network");
+            assertThat(ask("GET", "/overview/pins/" + PIN.cid()).body()).contains("\"next_attempt_ms\":5000", "no network",
+                    "\"damage\":\"altered\"");
+            assertThat(ask("GET", "/overview/copies").body()).contains("\"damaged\":1,\"kept\":1", "\"kept_for\":\"no proof\"",
+                    "no network");
             assertThat(ask("GET", "/overview/events?cid=" + PIN.cid()).body()).contains("not found", "no network");
             ask("GET", "/overview/history");
             ask("GET", "/overview/parts");
@@ -147,7 +164,7 @@ class OverviewApiTest {
         }
 
         @ParameterizedTest
-        @ValueSource(strings = {"pins?limit=1001", "pins?peer=x", "pins?status=x", "pins/x", "events?cid=x"})
+        @ValueSource(strings = {"pins?limit=1001", "pins?peer=x", "pins?status=x", "pins/x", "events?cid=x", "copies?limit=51"})
         void refusesBadInput(String path) throws IOException {
             assertThat(RawHttp.ask(address(), "GET", "/overview/" + path).status()).isEqualTo(400);
         }

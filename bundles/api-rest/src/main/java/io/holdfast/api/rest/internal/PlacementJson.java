@@ -5,6 +5,8 @@ import io.holdfast.api.engine.JsonLine;
 import io.holdfast.model.GoTime;
 import io.holdfast.model.Metric;
 import io.holdfast.model.PeerId;
+import io.holdfast.spi.census.PinCopies;
+import io.holdfast.spi.census.PinReport;
 import io.holdfast.spi.monitor.Alert;
 import io.holdfast.spi.placement.Balance;
 import io.holdfast.spi.placement.Explanation;
@@ -12,6 +14,7 @@ import io.holdfast.spi.placement.PeerStanding;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** The JSON of what peers say of themselves, and of where pins are. Metrics and alerts are as IPFS Cluster writes them. */
@@ -79,7 +82,9 @@ final class PlacementJson {
         to.writeStringField("peername", name);
     }
 
-    static byte[] explanation(Explanation explanation) {
+    static byte[] explanation(Explanation explanation, Optional<PinReport> report) {
+        List<PeerId> holders =
+                report.map(PinReport::copies).filter(found -> found.shard() == null).map(PinCopies::holders).orElse(List.of());
         return JsonLine.bytes((to, why) -> {
             to.writeStartObject();
             to.writeStringField("cid", why.cid().toString());
@@ -91,7 +96,8 @@ final class PlacementJson {
             for (Explanation.OnPeer peer : why.peers()) {
                 to.writeStartObject();
                 named(to, peer.peer(), peer.name());
-                to.writeBooleanField("holds", peer.holds());
+                to.writeBooleanField("holds", holders.contains(peer.peer()));
+                to.writeBooleanField("allocated", peer.holds());
                 to.writeStringField("objection", peer.objection());
                 to.writeEndObject();
             }
@@ -102,6 +108,10 @@ final class PlacementJson {
             }
             to.writeEndArray();
             to.writeStringField("refusal", why.refusal());
+            if (report.isPresent()) {
+                to.writeFieldName("copies");
+                CensusRoutes.write(to, report.get());
+            }
             to.writeEndObject();
         }, explanation);
     }

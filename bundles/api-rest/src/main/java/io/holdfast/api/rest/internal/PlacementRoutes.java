@@ -6,6 +6,7 @@ import io.holdfast.api.engine.Exchange;
 import io.holdfast.api.engine.JsonLine;
 import io.holdfast.api.engine.Query;
 import io.holdfast.api.engine.Router;
+import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
 import io.holdfast.spi.cluster.Cluster;
@@ -33,7 +34,8 @@ final class PlacementRoutes {
 
     Router own(Router router) {
         return router.add("GET", "/placement", (x, v) -> x.object(placement().peers(), PlacementJson::peers))
-                .add("GET", "/placement/{hash}", (x, v) -> x.object(placement().explain(cid(v.get(0))), PlacementJson::explanation))
+                .add("GET", "/placement/{hash}", (x, v) -> explain(x, cid(v.get(0))))
+                .add("GET", "/lost", (x, v) -> CensusRoutes.lost(x, cluster))
                 .add("GET", "/balance", (x, v) -> x.object(placement().balance(), PlacementJson::balance))
                 .add("POST", "/balance", (x, v) -> x.object(placement().rebalance(), PlacementJson::balance))
                 .add("POST", "/peers/{peer}/drain", (x, v) -> x.empty(placement().drain(PeerQuery.peer(v.get(0)), true)))
@@ -43,6 +45,10 @@ final class PlacementRoutes {
     /** With {@code force=true} the peer hands nothing over. */
     void remove(Exchange x, PeerId peer) {
         x.empty(Query.parse(x.request.getQueryString()).bool("force", false) ? placement().remove(peer) : cluster.peerRemove(peer));
+    }
+
+    private void explain(Exchange x, Cid cid) {
+        x.object(placement().explain(cid).thenCombine(CensusRoutes.census(cluster).report(cid), PlacementJson::explanation), json -> json);
     }
 
     Router.Handler metricNames() {
@@ -66,7 +72,7 @@ final class PlacementRoutes {
                 .orElseThrow(() -> new ClusterException.NotReady("nobody looks after where pins are", Duration.ofSeconds(1)));
     }
 
-    /** The statuses of the pins that fewer peers hold than they need. */
+    /** The statuses of the pins that have fewer whole copies than they should. */
     void shortOfCopies(Exchange x) {
         x.lines(Feeds.compose(placement().shortOfCopies(), pin -> cluster.status(pin.cid(), false)), JsonLine.STATUS);
     }

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.model.Cid;
 import io.holdfast.model.Metric;
 import io.holdfast.model.Pin;
+import io.holdfast.model.PinOptions;
+import io.holdfast.spi.census.Copy;
+import io.holdfast.spi.census.CopyStatus;
+import io.holdfast.spi.census.Safety;
 import io.holdfast.spi.monitor.Alert;
 import io.holdfast.spi.monitor.Monitor;
 import io.holdfast.testkit.placement.FakeMonitor;
 import io.holdfast.testkit.placement.FakePlacement;
+import io.holdfast.testkit.state.TestPins;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -68,8 +73,27 @@ class PlacementRoutesTest {
     void aPinIsExplained() throws Exception {
         assertThat(rest.get("/placement/" + RestFixture.V1).body())
                 .contains("\"cid\":\"" + RestFixture.V1 + "\"", "\"place\":\"region:eu\"",
-                        "\"holds\":false,\"objection\":\"its IPFS daemon is full or away\"", "\"anew\":[\"" + FIRST + "\"]");
+                        "\"allocated\":false,\"objection\":\"its IPFS daemon is full or away\"", "\"anew\":[\"" + FIRST + "\"]");
         assertThat(rest.get("/placement/x").status()).isEqualTo(400);
+    }
+
+    @Test
+    void anAllocationIsNoCopy() throws Exception {
+        rest.cluster.census.with(Pin.of(Cid.parse(RestFixture.V1)), Safety.SHORT, new Copy(FakePlacement.FIRST, CopyStatus.PINNING, ""),
+                new Copy(FakePlacement.SECOND, CopyStatus.KEPT, "waits for proof"));
+        assertThat(rest.get("/placement/" + RestFixture.V1).body()).contains("\"ams-1\",\"holds\":false,\"allocated\":true",
+                "\"ams-2\",\"holds\":true,\"allocated\":false", "\"safety\":\"short\",\"wanted\":2,\"held\":1,\"size\":1000");
+    }
+
+    @Test
+    void pinsWithoutACopyAreListedWithTheirNames() throws Exception {
+        for (Safety safety : Safety.values()) {
+            rest.cluster.census.with(Pin.of(TestPins.cid(safety.ordinal()), PinOptions.DEFAULT.withName("is " + safety.text())), safety);
+        }
+        assertThat(rest.get("/lost").body()).hasLineCount(3).contains("[\"is lost\"]", "is never_arrived", "is unreachable");
+        assertThat(rest.get("/lost?safety=lost,unreachable").body()).hasLineCount(2).doesNotContain("never_arrived");
+        assertThat(rest.get("/lost?limit=1").body()).hasLineCount(1);
+        assertThat(rest.get("/lost?safety=safe").body()).contains("400", "safe", "lost, never_arrived or unreachable");
     }
 
     @Test

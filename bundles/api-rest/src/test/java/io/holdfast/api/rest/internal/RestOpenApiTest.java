@@ -3,8 +3,12 @@ package io.holdfast.api.rest.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.model.Cid;
+import io.holdfast.model.Pin;
 import io.holdfast.model.PinType;
 import io.holdfast.model.TrackerStatus;
+import io.holdfast.spi.census.Copy;
+import io.holdfast.spi.census.CopyStatus;
+import io.holdfast.spi.census.Safety;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.copy.CopyKeeper;
 import io.holdfast.spi.copy.CopyState;
@@ -12,6 +16,7 @@ import io.holdfast.spi.event.Event;
 import io.holdfast.spi.event.EventFilter;
 import io.holdfast.spi.event.EventKind;
 import io.holdfast.spi.event.Events;
+import io.holdfast.spi.event.Events.Told;
 import io.holdfast.spi.host.Host.Bandwidth;
 import io.holdfast.spi.monitor.Monitor;
 import io.holdfast.spi.placement.PeerStanding.Condition;
@@ -44,6 +49,7 @@ class RestOpenApiTest extends OpenApiContract {
     void start() throws IOException {
         rest = new RestFixture();
         rest.cluster.placement = new FakePlacement();
+        rest.cluster.census.with(Pin.of(Cid.parse(CID)), Safety.LOST, new Copy(FakePlacement.FIRST, CopyStatus.DAMAGED, "altered"));
         rest.cluster.bandwidth = Map.of("/ipfs/bitswap/1.2.0", new Bandwidth(1, 2, 0, 0.5));
         rest.parts.with(Monitor.class, new FakeMonitor().free(FakePlacement.FIRST, 5));
         rest.events(new OneEvent());
@@ -93,8 +99,8 @@ class RestOpenApiTest extends OpenApiContract {
         askForCopies();
         askForPeers();
         for (String path : List.of("/id", "/version", "/health", "/health/ready", "/health/graph", "/health/alerts", "/health/bandwidth",
-                "/monitor/metrics", "/monitor/metrics/freespace", "/events", "/unpins", "/placement", "/placement/" + CID, "/balance",
-                "/openapi.json")) {
+                "/monitor/metrics", "/monitor/metrics/freespace", "/events", "/unpins", "/placement", "/placement/" + CID, "/lost",
+                "/balance", "/openapi.json")) {
             ask("GET", path);
         }
         ask("POST", "/balance");

@@ -39,14 +39,20 @@ public final class MemberListing {
 
     /** @param own what this peer lists, in order */
     public Feed<GlobalPinInfo> status(StatusQuery query, Supplier<Feed<PinInfo>> own) {
-        return all(own, false, peer -> {
-            // of a peer that cannot look for some pins, or does not know the order, all are taken, and the others left out
-            Supplier<Feed<PinInfo>> ordered =
-                    () -> wanted(query, peers.stream(peer, RpcMethods.TRACKER_STATUS_ALL_ORDERED, query.statuses()));
-            Supplier<Feed<PinInfo>> any = () -> sorted(wanted(query, peers.stream(peer, RpcMethods.TRACKER_STATUS_ALL, query.statuses())));
-            return query.isOfAllPins() ? List.of(ordered, any)
-                    : List.of(() -> peers.stream(peer, RpcMethods.TRACKER_STATUS_QUERY, query), ordered, any);
-        });
+        return all(own, false, peer -> ways(peer, query));
+    }
+
+    /** What one other peer lists, in order. Fails if that peer does. */
+    public Feed<GlobalPinInfo> statusOf(PeerId peer, StatusQuery query) {
+        return new MergedListing(List.of(new MergeSource(peer, ways(peer, query))), clock, false);
+    }
+
+    /** A peer that cannot filter, or does not keep the order, lists all pins. This peer then filters and sorts them. */
+    private List<Supplier<Feed<PinInfo>>> ways(PeerId peer, StatusQuery query) {
+        Supplier<Feed<PinInfo>> ordered = () -> wanted(query, peers.stream(peer, RpcMethods.TRACKER_STATUS_ALL_ORDERED, query.statuses()));
+        Supplier<Feed<PinInfo>> any = () -> sorted(wanted(query, peers.stream(peer, RpcMethods.TRACKER_STATUS_ALL, query.statuses())));
+        return query.isOfAllPins() ? List.of(ordered, any)
+                : List.of(() -> peers.stream(peer, RpcMethods.TRACKER_STATUS_QUERY, query), ordered, any);
     }
 
     private static Feed<PinInfo> wanted(StatusQuery query, Feed<PinInfo> all) {

@@ -58,7 +58,8 @@ public final class MemberCounts {
         return state.call(s -> CompletableFuture.completedFuture(s.count())).thenApply(pins -> new StatusCounts(pins, counts));
     }
 
-    private CompletionStage<OnPeer> ask(PeerId peer) {
+    /** What one member says; null if this peer may not ask it. Does not fail. */
+    public CompletionStage<OnPeer> ask(PeerId peer) {
         if (peer.equals(self)) {
             return tracker.call(PinTracker::counts).handle((counts, e) -> e == null ? new OnPeer(counts, "")
                     : new OnPeer(Map.of(), ClusterException.of(e).getMessage()));

@@ -46,12 +46,4 @@ final class Departures {
             case DRAINING, LEAVING, REMOVED -> true;
         };
     }
-
-    /** Whether a copy on such a peer counts. */
-    static boolean counts(Condition condition) {
-        return switch (condition) {
-            case UP, QUIET, DRAINING, LEAVING -> true;
-            case GONE, REMOVED -> false;
-        };
-    }
 }

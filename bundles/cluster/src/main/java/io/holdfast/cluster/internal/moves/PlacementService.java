@@ -1,6 +1,5 @@
 package io.holdfast.cluster.internal.moves;
 
-import io.holdfast.cluster.internal.listing.PinsetFeed;
 import io.holdfast.cluster.internal.members.Peers;
 import io.holdfast.cluster.internal.placement.Allocations;
 import io.holdfast.cluster.internal.placement.Copies;
@@ -12,11 +11,9 @@ import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinFilter;
-import io.holdfast.model.PinType;
+import io.holdfast.spi.census.Census;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.consensus.PinsetListener;
-import io.holdfast.spi.metric.MetricSink;
-import io.holdfast.spi.metric.MetricSource;
 import io.holdfast.spi.monitor.Informer;
 import io.holdfast.spi.monitor.Reading;
 import io.holdfast.spi.node.Node;
@@ -25,7 +22,6 @@ import io.holdfast.spi.part.Parts;
 import io.holdfast.spi.placement.Balance;
 import io.holdfast.spi.placement.Explanation;
 import io.holdfast.spi.placement.PeerStanding;
-import io.holdfast.spi.placement.PeerStanding.Condition;
 import io.holdfast.spi.placement.Placement;
 import io.holdfast.spi.rpc.Rpc;
 import io.holdfast.spi.rpc.RpcEndpoint;
@@ -38,9 +34,7 @@ import io.holdfast.spi.stream.Feeds;
 import io.holdfast.spi.tracker.PinTracker;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -51,6 +45,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -64,9 +59,9 @@ import org.slf4j.LoggerFactory;
 
 /** Keeps each pin on as many peers as it needs. All members could; the one that leads does. */
 @NullMarked
-@Component(service = {Placement.class, Informer.class, PinsetListener.class, RpcEndpoint.class, MetricSource.class}, immediate = true,
+@Component(service = {Placement.class, Informer.class, PinsetListener.class, RpcEndpoint.class}, immediate = true,
         configurationPid = {"io.holdfast.placement", "io.holdfast.cluster"})
-public final class PlacementService implements Placement, Informer, PinsetListener, RpcEndpoint, MetricSource {
+public final class PlacementService implements Placement, Informer, PinsetListener, RpcEndpoint {
     private static final Logger LOG = LoggerFactory.getLogger(PlacementService.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(250);
@@ -86,6 +81,8 @@ public final class PlacementService implements Placement, Informer, PinsetListen
     /** For those who wait until a peer has left. */
     private final Set<CompletableFuture<Void>> leaving = ConcurrentHashMap.newKeySet();
     private volatile MoveConfig config;
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
+    volatile @Nullable Census census;
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, r -> {
         Thread t = new Thread(null, r, "holdfast-placement", 0, false);
         t.setDaemon(true);
@@ -318,14 +315,7 @@ public final class PlacementService implements Placement, Informer, PinsetListen
 
     @Override
     public Feed<Pin> shortOfCopies() {
-        Map<PeerId, Condition> conditions = Departures.conditions(List.of(), allocations.members(), config);
-        return Feeds.map(new PinsetFeed(state, EnumSet.allOf(PinType.class), PinFilter.ALL, null),
-                pin -> PinPages.isPlaced(pin) && MissingCopies.isShort(pin, conditions) ? pin : null);
-    }
-
-    @Override
-    public void collect(MetricSink sink) {
-        sink.gauge("holdfast_pins_short", "Pins that fewer peers hold than they need, as the peer that leads has counted last.",
-                upkeep.shortPins());
+        Census copies = census;
+        return copies != null ? copies.shortPins() : Feeds.failed(new ClusterException.NotReady("nobody counts copies now", RETRY_AFTER));
     }
 }

@@ -27,7 +27,6 @@ final class Upkeep {
     private final PinPages pins;
     private final Supplier<MoveConfig> config;
     private final Mover mover;
-    private final MissingCopies missing;
     private final Rebalancing rebalancing;
     private final Replicator replicator;
     private final StuckPins stuck;
@@ -44,7 +43,6 @@ final class Upkeep {
         this.config = config;
         Failures failures = new Failures();
         mover = new Mover(pins, allocations, copies, failures, consensus, config);
-        missing = new MissingCopies(pins);
         rebalancing = new Rebalancing(pins, allocations, mover::change);
         replicator = new Replicator(pins, allocations, mover::change);
         stuck = new StuckPins(new TrackerListing(self, peers, parts.part(PinTracker.class)), pins, allocations, copies, failures,
@@ -82,7 +80,6 @@ final class Upkeep {
         Map<PeerId, Condition> conditions = Departures.conditions(pins.holders(), members, now);
         boolean goesOn = mover.step(members, now.repinsAbsent() ? outages.apply(conditions, members, now.repinDelay()) : conditions);
         goesOn |= replicator.step(members, now.most());
-        goesOn |= missing.step(conditions);
         goesOn |= rebalancing.step(members, now.most());
         goesOn |= stuck.step(members, now);
         return goesOn;
@@ -110,10 +107,5 @@ final class Upkeep {
     /** Makes all members equally full, from now on. */
     void rebalance() {
         rebalancing.begin(Levels.of(allocations.members()));
-    }
-
-    /** How many pins fewer peers hold than they need, when all were last looked at. */
-    long shortPins() {
-        return missing.last();
     }
 }

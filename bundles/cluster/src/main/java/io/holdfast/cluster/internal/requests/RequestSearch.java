@@ -2,6 +2,8 @@ package io.holdfast.cluster.internal.requests;
 
 import io.holdfast.model.Cid;
 import io.holdfast.model.GlobalPinInfo;
+import io.holdfast.model.Pin;
+import io.holdfast.model.PinType;
 import io.holdfast.model.StatusFilter;
 import io.holdfast.spi.cluster.Cluster;
 import io.holdfast.spi.part.Part;
@@ -18,12 +20,13 @@ import io.holdfast.spi.stream.HeapSize;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -182,13 +185,30 @@ final class RequestSearch {
         return newest.page();
     }
 
-    /** Gives everything that has such a status to this one until it has enough. @return whether it had all */
+    /**
+     * Visits the pins with such a status until the visitor has enough. A sharded root has the status of its worst shard, which no tracker
+     * lists. So if the lists name any part of sharded content, this also visits each root that has a request.
+     *
+     * @return whether it has visited all
+     */
     private boolean each(StatusFilter filter, Predicate<GlobalPinInfo> goesOn) {
-        try (Feed<GlobalPinInfo> feed = cluster.statusAll(filter, false)) {
+        Set<PinType> types = EnumSet.noneOf(PinType.class);
+        boolean hasAll = each(cluster.statusAll(filter, false), info -> {
+            PinType type = state.get(s -> s.get(info.cid())).map(Pin::type).orElse(PinType.DATA);
+            types.add(type);
+            return type == PinType.META || goesOn.test(info);
+        });
+        types.remove(PinType.DATA);
+        return hasAll && (types.isEmpty() || each(cluster.allocations(EnumSet.of(PinType.META)),
+                root -> new RequestWalk(state, root.cid(), query.created()).next() == null
+                        || goesOn.test(cluster.status(root.cid(), false).toCompletableFuture().join())));
+    }
+
+    private <T> boolean each(Feed<T> feed, Predicate<T> goesOn) {
+        try (feed) {
             while (true) {
                 checkCancelled();
-                CompletableFuture<List<GlobalPinInfo>> next = feed.next(BATCH).toCompletableFuture();
-                List<GlobalPinInfo> batch = next.join();
+                List<T> batch = feed.next(BATCH).toCompletableFuture().join();
                 if (batch.isEmpty()) {
                     return true;
                 }

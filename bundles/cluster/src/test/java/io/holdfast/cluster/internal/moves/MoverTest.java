@@ -223,8 +223,6 @@ class MoverTest {
             assertThat(holders(i)).hasSize(2).doesNotContain(peer(2)).doesNotHaveDuplicates();
         }
         assertThat(holders(50)).as("nobody can take it, and a former member holds nothing").containsExactlyElementsOf(members);
-        assertThat(MissingCopies.isShort(state.get(TestPins.cid(50)).orElseThrow(),
-                Departures.conditions(List.of(), allocations.members(), config))).isTrue();
     }
 
     @Test

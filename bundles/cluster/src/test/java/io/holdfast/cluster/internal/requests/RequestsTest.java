@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.cluster.internal.ClusterCore;
 import io.holdfast.cluster.internal.StateConsensus;
+import io.holdfast.cluster.internal.census.CensusService;
 import io.holdfast.cluster.internal.pinning.ClusterConfig;
 import io.holdfast.cluster.internal.placement.Trust;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.Multiaddr;
+import io.holdfast.model.Pin;
+import io.holdfast.model.PinOptions;
+import io.holdfast.model.PinType;
+import io.holdfast.model.Times;
 import io.holdfast.model.TrackerStatus;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.ipfs.IpfsConnector;
@@ -20,6 +25,7 @@ import io.holdfast.spi.request.RequestInfo;
 import io.holdfast.spi.request.RequestPage;
 import io.holdfast.spi.request.RequestQuery;
 import io.holdfast.spi.request.RequestStatus;
+import io.holdfast.spi.state.PinChange;
 import io.holdfast.spi.state.State;
 import io.holdfast.spi.tracker.PinTracker;
 import io.holdfast.testkit.ipfs.FakeIpfsConnector;
@@ -105,6 +111,24 @@ class RequestsTest {
         assertThatThrownBy(() -> get(requests.get(added.request().id()))).isInstanceOf(ClusterException.NotFound.class)
                 .hasMessageContaining(added.request().id());
         assertThatThrownBy(() -> get(requests.remove(added.request().id()))).isInstanceOf(ClusterException.NotFound.class);
+    }
+
+    @Test
+    void aRequestForShardedContentFailsWithAShard() {
+        CensusService census = new CensusService(TestNode.PEER, parts, Clock.systemUTC());
+        core.addCensus(census);
+        Cid shard = TestPins.cid(2);
+        PinOptions options = PinOptions.DEFAULT.withReplication(-1, -1);
+        state.apply(List.of(PinChange.put(new Pin(shard, options, PinType.SHARD, List.of(), 1, null, Times.ZERO)),
+                PinChange.put(new Pin(TestPins.cid(1), options, PinType.META, List.of(), 0, shard, Times.ZERO))), state.position(), false);
+        tracker.statuses.putAll(Map.of(TestPins.cid(1), TrackerStatus.SHARDED, shard, TrackerStatus.PINNED));
+        assertThat(get(requests.add(request(1, "a"))).status()).isEqualTo(RequestStatus.PINNED);
+        tracker.statuses.put(shard, TrackerStatus.PIN_ERROR);
+        for (RequestStatus status : RequestStatus.values()) {
+            RequestPage page = get(requests.list(new RequestQuery(Set.of(), null, Map.of(), Set.of(status), CreationRange.ALL, 10)));
+            assertThat(page.requests()).as("%s", status).hasSize(status == RequestStatus.FAILED ? 1 : 0).hasSize((int) page.count());
+        }
+        census.stop();
     }
 
     @Test

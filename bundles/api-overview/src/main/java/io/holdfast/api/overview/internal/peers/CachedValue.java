@@ -48,11 +48,6 @@ public final class CachedValue<T> {
         return load.copy().completeOnTimeout(value, waitsUntil - now, TimeUnit.NANOSECONDS);
     }
 
-    /** Lets the next {@link #get} load without a rest. */
-    public void expire() {
-        restsUntil = System.nanoTime();
-    }
-
     /** The value of the last load that succeeded. */
     public T last() {
         return value;

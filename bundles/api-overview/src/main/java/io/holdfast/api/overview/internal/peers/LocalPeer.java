@@ -42,6 +42,7 @@ public final class LocalPeer {
     private final String version;
     private final Part<PinTracker> tracker;
     private final Part<IpfsConnector> ipfs;
+    private final LocalCopies copies;
     private final CachedValue<Fields> statuses;
     private final CachedValue<Fields> daemon;
 
@@ -53,6 +54,7 @@ public final class LocalPeer {
         this.version = version;
         this.tracker = parts.part(PinTracker.class);
         this.ipfs = parts.part(IpfsConnector.class);
+        this.copies = new LocalCopies(node.id(), parts);
         this.statuses = new CachedValue<>(new Fields(), WAIT, Duration.ofMinutes(10), this::statuses);
         this.daemon = new CachedValue<>(new Fields(), WAIT, Duration.ofSeconds(10), this::daemon);
     }
@@ -61,6 +63,7 @@ public final class LocalPeer {
         return switch (question) {
             case REPORT -> statuses.get().thenCombine(daemon.get(), (counted, disk) -> report().putAll(counted).putAll(disk));
             case PIN -> pin(Cid.parse(argument.text("cid")));
+            case COPIES -> copies.summary((int) argument.number("limit"));
             case EVENTS -> CompletableFuture.completedFuture(events(argument));
             case PARTS -> CompletableFuture.completedFuture(parts());
             case SWAP -> parts.use(argument.text("part"), argument.text("variant").isEmpty() ? null : argument.text("variant"))
@@ -100,7 +103,7 @@ public final class LocalPeer {
     private CompletionStage<Fields> pin(Cid cid) {
         return tracker.call(serving -> serving.status(cid).thenCombine(serving.nextAttempt(cid),
                 (status, next) -> status(status.info()).put("next_attempt_ms", next.map(Duration::toMillis).orElse(null))))
-                .thenCombine(ipfs.call(connector -> progress(connector, cid)), Fields::putAll);
+                .thenCombine(ipfs.call(connector -> progress(connector, cid)), Fields::putAll).thenCombine(copies.of(cid), Fields::putAll);
     }
 
     static Fields status(PinInfoShort info) {

@@ -2,15 +2,10 @@ package io.holdfast.api.overview.internal.peers;
 
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
-import io.holdfast.model.GlobalPinInfo;
 import io.holdfast.model.PeerId;
-import io.holdfast.model.StatusQuery;
-import io.holdfast.spi.cluster.Cluster;
 import io.holdfast.spi.rpc.Rpc;
 import io.holdfast.spi.rpc.RpcException;
 import io.holdfast.spi.rpc.RpcMethods;
-import io.holdfast.spi.stream.Feed;
-import io.holdfast.spi.stream.Feeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
@@ -21,18 +16,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks any member, this peer included. A member without this bundle is asked for what the cluster's own RPC offers. Never blocks. */
 public final class PeerCalls {
-    /** A tracker without an index reads the whole pinset before it finds the first failed pin. */
-    private static final Duration BATCH_TIMEOUT = Duration.ofMinutes(1);
-
     private final PeerId self;
     private final LocalPeer local;
-    private final Cluster cluster;
     private final Supplier<@Nullable Rpc> rpc;
 
-    public PeerCalls(PeerId self, LocalPeer local, Cluster cluster, Supplier<@Nullable Rpc> rpc) {
+    public PeerCalls(PeerId self, LocalPeer local, Supplier<@Nullable Rpc> rpc) {
         this.self = self;
         this.local = local;
-        this.cluster = cluster;
         this.rpc = rpc;
     }
 
@@ -63,6 +53,8 @@ public final class PeerCalls {
             });
             case PIN -> network.call(peer, RpcMethods.TRACKER_STATUS, Cid.parse(argument.text("cid")), question.timeout)
                     .thenApply(status -> LocalPeer.status(status.info()));
+            case COPIES ->
+                CompletableFuture.failedFuture(new ClusterException.Refused(peer + " does not verify copies: upgrade that peer"));
             case EVENTS, PARTS, SWAP -> CompletableFuture
                     .failedFuture(new ClusterException.Refused(peer + " does not run the bundle api-overview: upgrade that peer"));
         };
@@ -79,16 +71,6 @@ public final class PeerCalls {
     static <T> CompletionStage<List<T>> all(List<CompletableFuture<T>> each) {
         return CompletableFuture.allOf(each.toArray(CompletableFuture[]::new))
                 .thenApply(done -> each.stream().map(CompletableFuture::join).toList());
-    }
-
-    /** The statuses on one member, ordered by CID. */
-    public Feed<GlobalPinInfo> statuses(PeerId peer, StatusQuery query) {
-        if (peer.equals(self)) {
-            return cluster.statusAll(query, true);
-        }
-        Rpc network = rpc.get();
-        return network == null ? Feeds.failed(noNetwork())
-                : Feeds.map(network.stream(peer, RpcMethods.TRACKER_STATUS_QUERY, query, BATCH_TIMEOUT), GlobalPinInfo::of);
     }
 
     private static ClusterException noNetwork() {

@@ -16,22 +16,4 @@ public record PeerReport(PeerId peer, Fields said, long clockOffset, @Nullable I
     public boolean isAway() {
         return awaySince != null;
     }
-
-    public boolean isDaemonDown() {
-        return said.object("daemon").has("error");
-    }
-
-    /** Whether its copies can be read. */
-    public boolean isReachable() {
-        return !isAway() && !isDaemonDown();
-    }
-
-    public boolean isFull() {
-        return said.object("daemon").has("free") && said.object("daemon").number("free") == 0;
-    }
-
-    /** The number of pins by status. */
-    public Fields statuses() {
-        return said.object("statuses");
-    }
 }

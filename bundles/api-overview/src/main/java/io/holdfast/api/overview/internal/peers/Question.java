@@ -6,7 +6,7 @@ import java.time.Duration;
 
 /** What one peer asks another for the overview. Argument and reply are {@link Fields} as text. */
 public enum Question {
-    REPORT("Report", 5), PIN("Pin", 10), EVENTS("Events", 5), PARTS("Parts", 5),
+    REPORT("Report", 5), PIN("Pin", 10), EVENTS("Events", 5), PARTS("Parts", 5), COPIES("Copies", 5),
     /** A swap of the State copies the whole pinset. */
     SWAP("Swap", 24 * 60 * 60);
 

@@ -1,4 +1,4 @@
-package io.holdfast.api.overview.internal.copies;
+package io.holdfast.cluster.internal.census;
 
 import io.holdfast.model.ClusterException;
 import io.holdfast.spi.stream.Feed;
@@ -6,9 +6,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a feed element by element. Blocks, and ends with an exception if its thread is interrupted. For one thread. */
+@NullMarked
 final class FeedCursor<T> implements AutoCloseable {
     private static final int BATCH = 256;
 
@@ -38,15 +41,34 @@ final class FeedCursor<T> implements AutoCloseable {
         index++;
     }
 
+    /** Passes the elements that pass this test, and returns the next one; null at the end. */
+    @Nullable
+    T skipWhile(Predicate<T> test) {
+        T head = peek();
+        while (head != null && test.test(head)) {
+            skip();
+            head = peek();
+        }
+        return head;
+    }
+
+    static void checkInterrupted() {
+        if (Thread.currentThread().isInterrupted()) {
+            throw stopped();
+        }
+    }
+
+    private static ClusterException stopped() {
+        return new ClusterException.NotReady("the count of copies was stopped", Duration.ofSeconds(1));
+    }
+
     static <T> T await(CompletionStage<T> stage) {
+        checkInterrupted();
         try {
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
-            }
             return stage.toCompletableFuture().get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClusterException.NotReady("the search was stopped", Duration.ofSeconds(1));
+            throw stopped();
         } catch (ExecutionException e) {
             throw ClusterException.of(e.getCause());
         }

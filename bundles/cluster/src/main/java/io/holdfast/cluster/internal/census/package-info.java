@@ -1,0 +1,2 @@
+/** Counts the copies that the members really hold. */
+package io.holdfast.cluster.internal.census;
