@@ -37,6 +37,8 @@ interface Pin {
   replication_factor_min: number; replication_factor_max: number; metadata: Record<string, string> | null;
 }
 
+interface RemovedPin { cid: string; removed_at: string; replaced_by: string | null; pin: Pin }
+
 interface PinOnPeer {
   peer: string; error: string; status?: string; attempts?: number; next_attempt_ms?: number; size?: number; blocks?: number; fetched?: number;
   verified_at?: string; damage?: string; kept_for?: string;

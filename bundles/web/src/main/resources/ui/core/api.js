@@ -55,6 +55,20 @@ export async function get(path, signal) {
   return (await open(path, { signal: signal ? AbortSignal.any([signal, timeout]) : timeout })).json().catch(unanswered);
 }
 
+/** The first lines of a listing. It hangs up on the rest. @param {string} path @param {number} max @param {AbortSignal} signal @returns {Promise<any[]>} */
+export async function firstLines(path, max, signal) {
+  const response = await open(path, { signal: AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]) });
+  const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
+  let text = '';
+  while (reader && text.split('\n').length <= max) {
+    const { done, value } = await reader.read().catch(unanswered);
+    if (done) break;
+    text += value;
+  }
+  await reader?.cancel();
+  return text.split('\n').slice(0, -1).slice(0, max).map((line) => JSON.parse(line));
+}
+
 /** Makes a change. @param {Call} call @returns {Promise<any>} */
 export async function send({ method, path }) {
   const text = await (await open(path, { method })).text().catch(unanswered);

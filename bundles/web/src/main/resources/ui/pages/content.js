@@ -2,13 +2,14 @@
 
 import { releaseButton, startScrub } from '../actions/copies.js';
 import { labelOf } from '../actions/pins.js';
-import { get } from '../core/api.js';
+import { firstLines, get } from '../core/api.js';
 import { byName, nameOf, withNames, WITHOUT_COPY } from '../core/cluster.js';
 import { bytes, count, number, sum } from '../core/format.js';
 import { commandsOf } from '../core/shell.js';
 import { state } from '../core/state.js';
 import { html } from '../lib/lit-html/lit-html.js';
 import { answer, badge, bar, commands, copyable, pinsLink, sizeOf, table, time } from '../widgets/basics.js';
+import { trashList } from '../widgets/trash.js';
 import { copiesCell, nameCell } from './pins.js';
 
 const SHOWN = 20;
@@ -85,8 +86,8 @@ const scrubs = (peers) => html`<section>
 
 /** @type {Page} */
 export async function contentPage(_route, overview, signal) {
-  /** @type {[{peers: PeerCopies[]}, {pins: PinRow[], next?: string}]} */
-  const [{ peers }, lost] = await Promise.all([
+  /** @type {[{peers: PeerCopies[]}, {pins: PinRow[], next?: string}, RemovedPin[]]} */
+  const [{ peers }, lost, removed] = await Promise.all([
     get(`/overview/copies?limit=${SHOWN}`, signal),
     // The search may read the whole pinset, so it runs only if the count has found something.
     overview.then(async ({ copies }) => {
@@ -94,12 +95,14 @@ export async function contentPage(_route, overview, signal) {
       while (!page.pins.length && page.next !== undefined) page = await get(`/overview/pins?status=unavailable&limit=${SHOWN}&after=${page.next}`, signal);
       return page;
     }),
+    firstLines('/trash', SHOWN + 1, signal),
   ]);
   return () => html`${verdict(peers)}
     ${withoutCopy(lost)}
     ${copyList('Damaged copies', peers, 'damaged', ['Damage', 'wide', ({ damage }) => withNames(damage)])}
     ${copyList('Kept copies', peers, 'kept', ['Reason', 'wide', ({ kept_for }) => withNames(kept_for)], ['Actions', 'wide actions number', releaseButton])}
     ${scrubs(peers)}
+    ${trashList(removed, SHOWN)}
     ${commands(commandsOf([{ path: '/lost', command: ['lost'] }, { path: '/copies/damaged', command: ['damaged'] },
-      { path: '/copies/kept', command: ['kept'] }, { path: '/scrub', command: ['scrub'] }]))}`;
+      { path: '/copies/kept', command: ['kept'] }, { path: '/scrub', command: ['scrub'] }, { path: '/trash', command: ['trash'] }]))}`;
 }
