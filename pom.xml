@@ -96,6 +96,7 @@
       <dependency><groupId>io.holdfast</groupId><artifactId>tracker-stateless</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.holdfast</groupId><artifactId>ipfs-http</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.holdfast</groupId><artifactId>ipfs-embedded</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.holdfast</groupId><artifactId>transfer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.holdfast</groupId><artifactId>libp2p</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.holdfast</groupId><artifactId>rpc</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.holdfast</groupId><artifactId>bitswap</artifactId><version>${project.version}</version></dependency>

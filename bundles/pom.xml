@@ -34,6 +34,7 @@
     <module>libp2p</module>
     <module>rpc</module>
     <module>bitswap</module>
+    <module>transfer</module>
     <module>cluster</module>
     <module>allocator-balanced</module>
     <module>allocator-spread</module>

@@ -56,6 +56,7 @@
     <dependency><groupId>io.holdfast</groupId><artifactId>unixfs</artifactId></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>ipfs-http</artifactId></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>ipfs-embedded</artifactId></dependency>
+    <dependency><groupId>io.holdfast</groupId><artifactId>transfer</artifactId></dependency>
     <!-- network -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>

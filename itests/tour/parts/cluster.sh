@@ -36,6 +36,5 @@ eventually gives 3 copies 1 "$STUCK"
 
 eventually test -f peer1/peerstore
 block operating backup
-gives $'identity.json\npeerstore\nservice.json' ls backup1/node/files
-block operating car
-grep -q 'hello cluster' hello.car
+gives $'identity.json\npeerstore\nservice.json' ls backups/000001-*/node/files
+grep -q 'hello cluster' backups/blocks/*.car

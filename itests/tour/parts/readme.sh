@@ -15,7 +15,14 @@ printed 'tracker: example serves'
 eventually grep 'tracker: durable .* serves instead of example' "$work/node.log"
 
 start_kubo
+is_copied() { holdfast exec transfers | grep "^$1 *done"; }
+sleep() { eventually is_copied embedded; }
 block README kubo
-printed '"ipfs":\{"id":"12D3KooW'
-gives 'hello kubo' ipfs cat "$(sed -n 's/^added \(Qm.*\) kubo.txt$/\1/p' "$work/out")"
+printed '^embedded +done'
+printed '^hello holdfast$'
+gives "$CID recursive" ipfs pin ls --type=recursive "$CID"
+added=$(sed -n 's/^added \(Qm.*\) kubo.txt$/\1/p' "$work/out")
+gives 'hello kubo' ipfs cat "$added"
+eventually is_copied http
+gives 'hello kubo' curl "http://127.0.0.1:8081/ipfs/$added"
 stop_node

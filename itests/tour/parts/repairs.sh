@@ -47,8 +47,7 @@ eventually gives "$before" pinset 7
 healthy 'peer1 peer6 peer7' 3
 
 block operating restore
-healthy peer1 1
-# The backup has this pin, but not its content.
-api 1 "/allocations/$STUCK" >/dev/null
-gives 0 copies 1 "$STUCK"
-stop 1
+healthy 'peer1 peer8 peer9' 3
+eventually gives 3 copies 1 "$STUCK"
+gives 'hello cluster' curl "http://127.0.0.1:8981/ipfs/$CID"
+stop 1; stop 8; stop 9

@@ -9,32 +9,58 @@ import java.util.Optional;
 
 /** {@code backup} and {@code restore}. */
 final class BackupCommand {
+    private static final String CONTENT = "--content";
+    private static final String CONTENT_ONLY = "--content-only";
+
     private BackupCommand() {
     }
 
     static int backup(Home home, CommandLine line) throws UsageException, StartException, IOException {
-        if (line.rest().size() != 1 || line.rest().get(0).startsWith("-")) {
-            throw new UsageException("backup: found " + line.rest() + ", expected a folder");
-        }
-        return Offline.run(home, line, "backup " + ConsoleText.path(Path.of(line.rest().get(0))), System.out, System.err);
+        List<String> words = new ArrayList<>(line.rest());
+        String options = words.removeAll(List.of(CONTENT)) ? CONTENT + Offline.progress() + " " : "";
+        return Offline.run(home, line, "backup " + options + ConsoleText.path(folder("backup", words)), System.out, System.err);
     }
 
     static int restore(Home home, CommandLine line) throws UsageException, StartException, IOException {
         List<String> words = new ArrayList<>(line.rest());
         boolean force = words.removeAll(List.of("-f", "--force"));
-        if (words.size() != 1 || words.get(0).startsWith("-")) {
-            throw new UsageException("restore: found " + words + ", expected a folder");
+        boolean needsContent = words.removeAll(List.of(CONTENT));
+        boolean isContentOnly = words.removeAll(List.of(CONTENT_ONLY));
+        Path backup = BackupFolders.choose(folder("restore", words));
+        if ((needsContent || isContentOnly) && !BackupFolders.hasContent(backup)) {
+            throw new StartException("restore: found no content in " + backup + ", expected a folder that backup --content has written");
         }
-        Path backup = Path.of(words.get(0)).toAbsolutePath().normalize();
-        if (!Files.isDirectory(backup.resolve("state")) || !Files.isDirectory(backup.resolve("node"))) {
-            throw new StartException("restore: " + backup + " is no backup: expected the folders state and node in it");
+        if (isContentOnly) {
+            return Offline.run(home, line, Node.Scope.PINSET_AND_CONTENT, contentCommand(backup), System.out, System.err);
         }
         try (DataFolder data = DataFolder.open(line.data())) {
-            return restore(home, line, data, backup, force);
+            boolean resumes = !force && new Restoration(data.root()).lacksContentOf(backup);
+            int status = resumes ? 0 : restorePinset(home, line, data, backup, force);
+            return status == 0 && BackupFolders.hasContent(backup) ? restoreContent(home, line, data, backup) : status;
         }
     }
 
-    private static int restore(Home home, CommandLine line, DataFolder data, Path backup, boolean force) throws StartException, IOException {
+    private static Path folder(String command, List<String> words) throws UsageException {
+        if (words.size() != 1 || words.get(0).startsWith("-")) {
+            throw new UsageException(command + ": found " + words + ", expected a folder");
+        }
+        return Path.of(words.get(0)).toAbsolutePath().normalize();
+    }
+
+    private static String contentCommand(Path backup) {
+        return "restore " + CONTENT_ONLY + Offline.progress() + " " + ConsoleText.path(backup);
+    }
+
+    private static int restoreContent(Home home, CommandLine line, DataFolder data, Path backup) throws StartException, IOException {
+        int status = Offline.alone(home, data, Node.Scope.PINSET_AND_CONTENT, line.logLevel(), contentCommand(backup), System.out, System.err);
+        if (status != 0) {
+            System.err.println("holdfast: the pinset is restored, but not all of its content. To retry, type: holdfast --config "
+                    + data.root() + " restore " + CONTENT_ONLY + " " + backup);
+        }
+        return status;
+    }
+
+    private static int restorePinset(Home home, CommandLine line, DataFolder data, Path backup, boolean force) throws StartException, IOException {
         Restoration restoration = new Restoration(data.root());
         List<String> there = restoration.there();
         if (!there.isEmpty() && !force) {
@@ -43,8 +69,11 @@ final class BackupCommand {
         int status = 1;
         try {
             Path staged = restoration.begin(backup.resolve("node").resolve("files"));
+            if (BackupFolders.hasContent(backup)) {
+                restoration.expectContent(backup);
+            }
             try (DataFolder fresh = DataFolder.open(staged)) {
-                status = Offline.alone(home, fresh, line.logLevel(), "restore " + ConsoleText.path(backup), System.out, System.err);
+                status = Offline.alone(home, fresh, Node.Scope.PINSET, line.logLevel(), "restore " + ConsoleText.path(backup), System.out, System.err);
             }
         } finally {
             if (status != 0) {

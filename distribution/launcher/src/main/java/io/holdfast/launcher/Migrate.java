@@ -93,7 +93,8 @@ final class Migrate {
         }
         Path exported = pins.resolveSibling("exported.json");
         try (PrintStream to = new PrintStream(exported.toFile(), StandardCharsets.UTF_8)) {
-            if (Offline.alone(home, data, line.logLevel(), "import " + ConsoleText.path(pins) + "; export", to, System.err) != 0) {
+            if (Offline.alone(home, data, Node.Scope.PINSET, line.logLevel(), "import " + ConsoleText.path(pins) + "; export", to,
+                    System.err) != 0) {
                 return false;
             }
         }

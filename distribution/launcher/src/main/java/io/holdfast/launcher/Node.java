@@ -35,10 +35,20 @@ final class Node {
     private final Home home;
     private final DataFolder data;
     private final String bootstrap;
-    private final boolean offline;
+    private final Scope scope;
     private final Consumer<BundleContext> prepare;
     private volatile Framework framework;
     private volatile boolean stopping;
+
+    /** Which bundles start. */
+    enum Scope {
+        ALL, PINSET, PINSET_AND_CONTENT;
+
+        boolean starts(String symbolicName) {
+            return this == ALL || StartLevels.isForOffline(symbolicName)
+                    || this == PINSET_AND_CONTENT && symbolicName.startsWith("io.holdfast.ipfs-");
+        }
+    }
 
     Node(Home home, DataFolder data) {
         this(home, data, "");
@@ -46,25 +56,25 @@ final class Node {
 
     /** @param bootstrap whose cluster to join: addresses, separated by commas; checked by who reads the configuration */
     Node(Home home, DataFolder data, String bootstrap) {
-        this(home, data, bootstrap, false, context -> { });
+        this(home, data, bootstrap, Scope.ALL, context -> { });
     }
 
-    private Node(Home home, DataFolder data, String bootstrap, boolean offline, Consumer<BundleContext> prepare) {
+    private Node(Home home, DataFolder data, String bootstrap, Scope scope, Consumer<BundleContext> prepare) {
         this.home = home;
         this.data = data;
         this.bootstrap = bootstrap;
-        this.offline = offline;
+        this.scope = scope;
         this.prepare = prepare;
     }
 
-    /** One that serves nobody: only its pinset is there, and its console. */
-    static Node offline(Home home, DataFolder data) {
-        return new Node(home, data, "", true, context -> { });
+    /** A node that serves nobody. It has a console, and the parts that the scope names. */
+    static Node offline(Home home, DataFolder data, Scope scope) {
+        return new Node(home, data, "", scope, context -> { });
     }
 
     /** One whose framework this prepares before any bundle is in it. */
     static Node prepared(Home home, DataFolder data, Consumer<BundleContext> prepare) {
-        return new Node(home, data, "", false, prepare);
+        return new Node(home, data, "", Scope.ALL, prepare);
     }
 
     /** Starts everything; returns when the last start level is reached, false when the node has stopped itself instead. */
@@ -158,7 +168,7 @@ final class Node {
             // by reference: the jars are not copied into the cache
             Bundle bundle = context.installBundle("reference:" + file.toUri());
             bundle.adapt(BundleStartLevel.class).setStartLevel(StartLevels.of(bundle.getSymbolicName()));
-            boolean wanted = !offline || StartLevels.isForOffline(bundle.getSymbolicName());
+            boolean wanted = scope.starts(bundle.getSymbolicName());
             if (wanted && bundle.getHeaders("").get(Constants.FRAGMENT_HOST) == null) {
                 // nothing starts yet, the framework has not: this marks it for its level
                 bundle.start(Bundle.START_ACTIVATION_POLICY);
@@ -172,7 +182,7 @@ final class Node {
         p.put("holdfast.home", home.root().toString());
         p.put("holdfast.version", Home.VERSION);
         p.put("holdfast.bootstrap", bootstrap);
-        p.put("holdfast.offline", Boolean.toString(offline));
+        p.put("holdfast.offline", Boolean.toString(scope != Scope.ALL));
         p.put(Constants.FRAMEWORK_STORAGE, data.bundleCache().toString());
         // the cache never outlives the process: no state of an older version, another JVM or a console's "stop" comes back
         p.put(Constants.FRAMEWORK_STORAGE_CLEAN, Constants.FRAMEWORK_STORAGE_CLEAN_ONFIRSTINIT);

@@ -18,12 +18,12 @@ final class Offline {
     }
 
     /** As {@link #run}, when no node may run with this folder, which the caller has locked. */
-    static int alone(Home home, DataFolder data, String logLevel, String command, PrintStream out, PrintStream err)
+    static int alone(Home home, DataFolder data, Node.Scope scope, String logLevel, String command, PrintStream out, PrintStream err)
             throws StartException, IOException {
         System.setProperty(Logging.LEVEL, logLevel.isEmpty() ? "error" : logLevel);
         System.setProperty(Logging.DATA, data.root().toString());
         Logging.begin();
-        Node node = Node.offline(home, data);
+        Node node = Node.offline(home, data, scope);
         CountDownLatch stopped = new CountDownLatch(1);
         Thread caller = Thread.currentThread();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> cancel(caller, stopped), "cancel"));
@@ -52,6 +52,11 @@ final class Offline {
 
     /** The status of the command. */
     static int run(Home home, CommandLine line, String command, PrintStream out, PrintStream err) throws StartException, IOException {
+        return run(home, line, Node.Scope.PINSET, command, out, err);
+    }
+
+    static int run(Home home, CommandLine line, Node.Scope scope, String command, PrintStream out, PrintStream err)
+            throws StartException, IOException {
         Integer status = ConsoleClient.tryRun(line.data(), command, out, err);
         if (status != null) {
             return status;
@@ -60,7 +65,7 @@ final class Offline {
             throw new StartException("there is no data folder " + line.data());
         }
         try (DataFolder data = DataFolder.open(line.data())) {
-            return alone(home, data, line.logLevel(), command, out, err);
+            return alone(home, data, scope, line.logLevel(), command, out, err);
         }
     }
 

@@ -24,8 +24,11 @@ import java.util.stream.Stream;
  * </pre>
  */
 final class Restoration {
+    /** Names the backup whose content is still to be restored. The bundle {@code transfer} removes it. */
+    static final String CONTENT_SOURCE = "restore.content";
     /** What a data folder's contents are; the rest can be made again, or is the daemon's. */
-    static final List<String> PIECES = List.of("service.json", "identity.json", "peerstore", "state", "tracker", "raft", DataFolder.RAFT_LOCATION);
+    static final List<String> PIECES = List.of("service.json", "identity.json", "peerstore", "state", "tracker", "raft", DataFolder.RAFT_LOCATION,
+            CONTENT_SOURCE);
     static final String NEW = "restore.new";
     static final String READY = "restore.ready";
     /** In what is ready: the folder for what was there, then what that is, a line each. */
@@ -64,6 +67,18 @@ final class Restoration {
             }
         }
         return folder;
+    }
+
+    /** Records, as a part of the new contents, that the content of this backup must follow. */
+    void expectContent(Path backup) throws IOException {
+        Files.writeString(data.resolve(NEW).resolve(CONTENT_SOURCE), backup.toUri().toASCIIString(), StandardOpenOption.CREATE_NEW,
+                StandardOpenOption.SYNC);
+    }
+
+    /** Whether a restore of this backup has been committed, and has not finished its content. */
+    boolean lacksContentOf(Path backup) throws IOException {
+        Path source = data.resolve(CONTENT_SOURCE);
+        return Files.isRegularFile(source) && Files.readString(source).equals(backup.toUri().toASCIIString());
     }
 
     void giveUp() throws IOException {

@@ -26,7 +26,7 @@ final class StartLevels {
 
     /** What only a node that serves needs, or what would change the pinset past a log that is not there. */
     private static final List<String> SERVING = List.of("http", "api-", "libp2p", "rpc", "ipfs-", "tracker-", "consensus-raft", "consensus-crdt",
-            "deploy", "web");
+            "deploy", "web", "keeper");
 
     private StartLevels() {
     }

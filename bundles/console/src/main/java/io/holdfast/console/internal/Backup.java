@@ -43,8 +43,13 @@ final class Backup {
         state = parts.part(State.class);
     }
 
-    /** Writes one. @param folder absent, or empty; its parent is made */
-    Checkpoint write(Path folder) throws IOException {
+    /**
+     * Writes a backup.
+     *
+     * @param folder     absent or empty; its parent is created
+     * @param isPortable whether the checkpoint has the form that every State reads, instead of the quicker form of its own database
+     */
+    Checkpoint write(Path folder, boolean isPortable) throws IOException {
         // one at a time, or a backup would mistake another backup's folder for a leftover
         synchronized (Backup.class) {
             Waiting.checkCancelled();
@@ -56,7 +61,7 @@ final class Backup {
             }
             String prefix = folder.getFileName() + ".holdfast-";
             removeLeftovers(folder.getParent(), prefix);
-            return write(folder.resolveSibling(prefix + UUID.randomUUID() + ".part"), folder);
+            return write(folder.resolveSibling(prefix + UUID.randomUUID() + ".part"), folder, isPortable);
         }
     }
 
@@ -73,11 +78,11 @@ final class Backup {
         }
     }
 
-    private Checkpoint write(Path part, Path folder) throws IOException {
+    private Checkpoint write(Path part, Path folder, boolean isPortable) throws IOException {
         Files.createDirectory(part, ownerOnly());
         boolean whole = false;
         try {
-            Checkpoint made = state.get(s -> s.checkpoint(part.resolve("state"), false));
+            Checkpoint made = state.get(s -> s.checkpoint(part.resolve("state"), isPortable));
             files(part.resolve("node"));
             force(part);
             Waiting.checkCancelled();
@@ -132,8 +137,10 @@ final class Backup {
         Checkpoint wanted = Checkpoint.read(folder.resolve("state"));
         Path copy = data.resolve("cache").resolve("restore");
         copy(folder.resolve("state"), wanted, copy);
-        String variant = wanted.kind().substring(0, Math.max(0, wanted.kind().indexOf('/')));
-        new Waiting(PATIENCE).of(parts.use("state", variant));
+        if (!wanted.kind().equals(Checkpoint.PORTABLE)) {
+            String variant = wanted.kind().substring(0, Math.max(0, wanted.kind().indexOf('/')));
+            new Waiting(PATIENCE).of(parts.use("state", variant));
+        }
         state.get(s -> {
             if (s.position() != 0 || s.count() != 0) {
                 throw new CommandException("restore: found " + s.count() + " pins in the state, expected none");

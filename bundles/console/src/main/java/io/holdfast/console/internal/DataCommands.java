@@ -7,6 +7,7 @@ import io.holdfast.spi.node.Node;
 import io.holdfast.spi.part.Parts;
 import io.holdfast.spi.state.Checkpoint;
 import io.holdfast.spi.state.State;
+import io.holdfast.spi.transfer.ContentTransfers;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -22,6 +23,8 @@ import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
  * What is done to the pinset as a whole. {@code bin/holdfast state}, {@code backup} and {@code restore} come here; when the node is
@@ -41,6 +44,8 @@ public final class DataCommands {
     private final Node node;
     private final boolean offline;
     private final String consensus;
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    private volatile ContentTransfers transfers;
 
     /** Which variants are to serve, of which only one matters here. */
     @interface Use {
@@ -91,18 +96,31 @@ public final class DataCommands {
         new Cleanup(cluster, WAITING, HoldfastCommands.out(session)).run(count(), progress(session, args));
     }
 
-    @Descriptor("writes a backup into a folder of the node's machine that is empty or not there: backup <folder>")
+    @Descriptor("writes a backup into a folder of the node's machine: backup [--content] [--progress] <folder>")
     public void backup(CommandSession session, String[] words) {
-        Path folder = CallerPaths.resolve(session, "backup", new Args("backup", words, Set.of(), Set.of()).one("a folder"));
+        Args args = new Args("backup", words, Set.of("--content", PROGRESS), Set.of());
+        Path folder = CallerPaths.resolve(session, "backup", args.one("a folder"));
+        if (args.flag("--content")) {
+            TransferReport report = new TransferReport("backup", HoldfastCommands.out(session), progress(session, args));
+            Backup pinset = new Backup(parts, node.data());
+            report.backedUp(io("backup", () -> transfers("backup").backup(folder, part -> pinset.write(part, true), report)));
+            return;
+        }
         long begin = System.nanoTime();
-        Checkpoint made = io("backup", () -> new Backup(parts, node.data()).write(folder));
+        Checkpoint made = io("backup", () -> new Backup(parts, node.data()).write(folder, false));
         HoldfastCommands.out(session).printf("%d pins, %d bytes, in %d ms: %s%n", made.count(), made.length(), (System.nanoTime() - begin) / 1_000_000,
                 folder);
     }
 
-    @Descriptor("only for bin/holdfast restore: restore <folder>")
+    @Descriptor("copies the content of the pinset from a backup to this peer: restore --content-only [--progress] <folder>")
     public void restore(CommandSession session, String[] words) {
-        Path folder = CallerPaths.resolve(session, "restore", new Args("restore", words, Set.of(), Set.of()).one("a folder"));
+        Args args = new Args("restore", words, Set.of("--content-only", PROGRESS), Set.of());
+        Path folder = CallerPaths.resolve(session, "restore", args.one("a folder"));
+        if (args.flag("--content-only")) {
+            TransferReport report = new TransferReport("restore", HoldfastCommands.out(session), progress(session, args));
+            report.restored(io("restore", () -> transfers("restore").restore(folder, report)));
+            return;
+        }
         if (!offline) {
             throw new CommandException("restore: this node runs; stop it, then use bin/holdfast restore");
         }
@@ -110,11 +128,19 @@ public final class DataCommands {
         HoldfastCommands.out(session).printf("%d pins%n", made.count());
     }
 
-    private interface Work {
-        Checkpoint run() throws IOException;
+    private ContentTransfers transfers(String command) {
+        ContentTransfers present = transfers;
+        if (present == null) {
+            throw new CommandException(command + ": the bundle io.holdfast.transfer does not run, and only it copies content");
+        }
+        return present;
     }
 
-    private static Checkpoint io(String command, Work work) {
+    private interface Work<T> {
+        T run() throws IOException;
+    }
+
+    private static <T> T io(String command, Work<T> work) {
         try {
             return work.run();
         } catch (IOException | ClusterException | IllegalArgumentException | IllegalStateException e) {

@@ -248,7 +248,13 @@ public final class Keeper implements CopyKeeper, RpcEndpoint, EventListener, Met
 
     @Override
     public CompletionStage<Boolean> protectHere(IpfsConnector daemon, Pin pin, long add) {
-        return loop.call(() -> adds.protect(GuardedConnector.unguarded(daemon), pin, add));
+        return loop.call(() -> adds.protect(GuardedConnector.unguarded(daemon), pin, add)).thenApply(isProtected -> {
+            if (GuardedConnector.isRetired(daemon)) {
+                loop.run(() -> adds.settle(pin.cid(), add, 0));
+                throw new ClusterException.NotReady("the IPFS connector was switched during the add", Duration.ofSeconds(1));
+            }
+            return isProtected;
+        });
     }
 
     @Override
@@ -264,7 +270,7 @@ public final class Keeper implements CopyKeeper, RpcEndpoint, EventListener, Met
 
     @Override
     public CompletionStage<String> handOver() {
-        return loop.call(() -> completedFuture(handOver.advance()));
+        return context.peer().ipfs().call(daemon -> loop.call(() -> completedFuture(handOver.advance(daemon))));
     }
 
     @Override

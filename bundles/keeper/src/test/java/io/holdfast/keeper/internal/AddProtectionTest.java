@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.spi.copy.CopyKeeper;
+import io.holdfast.spi.copy.GuardedConnector;
 import io.holdfast.spi.state.PinChange;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -70,6 +71,14 @@ class AddProtectionTest {
         assertThat(holder.holds(X)).isTrue();
         cluster.pass(A_WHILE.multipliedBy(3));
         assertThat(holder.holds(X)).isFalse();
+    }
+
+    @Test
+    void anAddThatOutlastsASwitchOfConnectorsFails() {
+        holder.put(X);
+        ((GuardedConnector) holder.guarded).retire();
+        assertThatThrownBy(holder.keeper.protectHere(holder.guarded, pin(X), 1).toCompletableFuture()::join)
+                .hasMessageContaining("switched during the add");
     }
 
     @Test

@@ -8,10 +8,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinMode;
 import io.holdfast.model.PinOptions;
+import io.holdfast.spi.copy.CopyKeeper;
+import io.holdfast.spi.copy.GuardedConnector;
+import io.holdfast.spi.exchange.BlockSource;
+import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.state.PinChange;
+import io.holdfast.testkit.exchange.MapBlocks;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -219,6 +226,22 @@ class ReleaseTest {
         c.hold(X);
         assertThat(handOver(a)).isEmpty();
         assertThat(a.holds(X)).isTrue();
+    }
+
+    @Test
+    void aLeavingPeerWaitsForTheContentOfItsOldStore() {
+        cluster.commit(PinChange.put(pin(X)));
+        a.keeper.setLeaving(true);
+        assertThat(handOver(a)).isEmpty();
+        AtomicReference<BlockSource> oldStore = new AtomicReference<>(new MapBlocks());
+        a.parts.with(IpfsConnector.class,
+                new GuardedConnector(a.daemon, a.parts.part(CopyKeeper.class), () -> Optional.ofNullable(oldStore.get())));
+        assertThat(handOver(a)).contains("old IPFS connector");
+
+        a.hold(X);
+        oldStore.set(null);
+
+        assertThat(handOver(a)).startsWith("1 of its copies");
     }
 
     private String handOver(TestCluster.TestPeer peer) {

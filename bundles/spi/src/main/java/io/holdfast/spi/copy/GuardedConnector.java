@@ -12,6 +12,7 @@ import io.holdfast.model.Pin;
 import io.holdfast.model.PinMode;
 import io.holdfast.model.RepoGc;
 import io.holdfast.model.RepoStat;
+import io.holdfast.spi.exchange.BlockSource;
 import io.holdfast.spi.ipfs.BlockUpload;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.ipfs.PinProgress;
@@ -27,11 +28,13 @@ import io.holdfast.spi.stream.Feeds;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -43,10 +46,33 @@ public final class GuardedConnector implements IpfsConnector, MetricSource {
 
     private final IpfsConnector daemon;
     private final Part<CopyKeeper> keeper;
+    private final Supplier<Optional<BlockSource>> oldStores;
+    private volatile boolean isRetired;
 
     public GuardedConnector(IpfsConnector daemon, Part<CopyKeeper> keeper) {
+        this(daemon, keeper, Optional::empty);
+    }
+
+    /** A connector that also reads blocks from the stores of earlier connectors, while their content is being copied. */
+    public GuardedConnector(IpfsConnector daemon, Part<CopyKeeper> keeper, Supplier<Optional<BlockSource>> oldStores) {
         this.daemon = daemon;
         this.keeper = keeper;
+        this.oldStores = oldStores;
+    }
+
+    /** Tells that a swap no longer waits for the calls inside this connector. Only the node's part calls it. */
+    public void retire() {
+        isRetired = true;
+    }
+
+    /** Whether content that is pinned on this connector now may be too late for the transfer to the next one. */
+    public static boolean isRetired(IpfsConnector connector) {
+        return connector instanceof GuardedConnector guarded && guarded.isRetired;
+    }
+
+    /** Whether some of this peer's content may still be only in the store of an earlier connector. */
+    public static boolean hasOldStores(IpfsConnector connector) {
+        return connector instanceof GuardedConnector guarded && guarded.oldStores.get().isPresent();
     }
 
     /** The connector behind the guard, or this very one if it has no guard. Its {@code unpin} can destroy the last copy. */
@@ -89,7 +115,7 @@ public final class GuardedConnector implements IpfsConnector, MetricSource {
         return result;
     }
 
-    private static <R> void follow(CompletableFuture<R> call, CompletableFuture<R> result) {
+    static <R> void follow(CompletableFuture<R> call, CompletableFuture<R> result) {
         call.thenAccept(result::complete).exceptionally(e -> {
             result.completeExceptionally(e instanceof CompletionException && e.getCause() != null ? e.getCause() : e);
             return null;
@@ -199,12 +225,16 @@ public final class GuardedConnector implements IpfsConnector, MetricSource {
 
     @Override
     public CompletableFuture<ByteBuffer> getBlock(Cid cid) {
-        return checked(cid, daemon.getBlock(cid));
+        return checked(cid, read(cid, daemon::getBlock));
     }
 
     @Override
     public CompletableFuture<ByteBuffer> getLocalBlock(Cid cid) {
-        return checked(cid, daemon.getLocalBlock(cid));
+        return checked(cid, read(cid, daemon::getLocalBlock));
+    }
+
+    private CompletableFuture<ByteBuffer> read(Cid cid, Function<Cid, CompletableFuture<ByteBuffer>> fromDaemon) {
+        return oldStores.get().map(old -> OldStoreRead.of(cid, daemon, old, fromDaemon)).orElseGet(() -> fromDaemon.apply(cid));
     }
 
     @Override

@@ -76,6 +76,41 @@ class BackupIT {
     }
 
     @Test
+    void incompleteContentIsNamedAndFailsTheCommand() throws Exception {
+        Path data = folder.resolve("data");
+        Path backups = folder.resolve("backups");
+        String absent = Cid.ofRaw(new byte[] {1}).toString();
+        try (RunningNode node = Distribution.get().start(data)) {
+            eventually("the console", BOUND, () -> Files.exists(data.resolve("console.sock")));
+            assertThat(node.upload("name=first", new byte[] {2}).statusCode()).isEqualTo(200);
+            good(data, "backup", "--content", backups.toString());
+            assertThat(node.upload("name=second", new byte[] {3}).statusCode()).isEqualTo(200);
+            assertThat(node.post("/pins/" + absent + "?name=absent").statusCode()).isEqualTo(200);
+            Distribution.Result second = run(data, "backup", "--content", backups.toString());
+            assertThat(second.status()).isEqualTo(1);
+            assertThat(second.output()).contains("incomplete: " + absent + " 'absent'", "1 of 3 pins");
+        }
+        Path car;
+        try (Stream<Path> files = Files.list(backups.resolve("blocks"))) {
+            car = files.sorted().findFirst().orElseThrow();
+        }
+        Path moved = Files.move(car, folder.resolve("moved.car"));
+        Path restored = folder.resolve("restored");
+
+        Distribution.Result first = run(restored, "restore", backups.toString());
+
+        assertThat(first.status()).isEqualTo(1);
+        assertThat(first.output()).contains(car.getFileName() + " is missing", "'first'", "'absent'", "the content of 1 pins,");
+        Files.move(moved, car);
+        try (RunningNode node = Distribution.get().start(restored)) {
+            eventually("the console", BOUND, () -> Files.exists(restored.resolve("console.sock")));
+            assertThat(node.delete("/pins/" + absent).statusCode()).isEqualTo(200);
+            assertThat(good(restored, "restore", "--content-only", backups.toString())).contains("the content of 1 pins,");
+            eventually("both are pinned", BOUND, () -> node.get("/pins?filter=pinned").body().lines().count(), count -> count == 2);
+        }
+    }
+
+    @Test
     void whatRaftAgreesOnIsChangedOnlyWhileTheNodeRuns() throws Exception {
         Path data = folder.resolve("data");
         good(data, "init", "--consensus", "raft");

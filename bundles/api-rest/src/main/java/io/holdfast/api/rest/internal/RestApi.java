@@ -15,6 +15,7 @@ import io.holdfast.spi.event.Events;
 import io.holdfast.spi.monitor.Monitor;
 import io.holdfast.spi.node.Node;
 import io.holdfast.spi.part.Parts;
+import io.holdfast.spi.transfer.ContentTransfers;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -37,6 +38,7 @@ public final class RestApi implements Api {
     private static final long BEAT_MILLIS = 1000;
 
     private final EventStreams events = new EventStreams();
+    private final TransferRoutes transfers = new TransferRoutes();
     private final ApiEngine engine;
     private final Routes routes;
     final Router router;
@@ -50,7 +52,7 @@ public final class RestApi implements Api {
     RestApi(ApiSettings settings, Cluster cluster, Node node, Clock clock, Parts parts, Access access) throws IOException {
         engine = new ApiEngine(parts.part(Api.class, SLOT), this, Failure::json, node.data(), clock, settings);
         routes = new Routes(cluster, clock, access, engine.timer(), events, new PlacementRoutes(cluster, parts.part(Monitor.class)));
-        router = routes.router(new CopyRoutes(cluster, parts).own(new Router()));
+        router = transfers.addTo(routes.router(new CopyRoutes(cluster, parts).own(new Router())));
     }
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
@@ -69,6 +71,15 @@ public final class RestApi implements Api {
 
     void removeFront(Listeners removed) {
         events.left(removed);
+    }
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
+    void addTransfers(ContentTransfers added) {
+        transfers.bind(added);
+    }
+
+    void removeTransfers(ContentTransfers removed) {
+        transfers.unbind(removed);
     }
 
     @Activate

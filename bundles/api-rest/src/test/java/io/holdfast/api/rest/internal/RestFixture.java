@@ -34,7 +34,7 @@ final class RestFixture implements AutoCloseable {
     final TestParts parts = new TestParts();
     final TestFront front;
     private Events events;
-    private RestApi api;
+    RestApi api;
 
     RestFixture() throws IOException {
         this(settings(null, Map.of(), Duration.ofSeconds(60)), null, 0);

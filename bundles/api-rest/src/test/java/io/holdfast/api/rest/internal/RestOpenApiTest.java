@@ -22,6 +22,8 @@ import io.holdfast.spi.monitor.Monitor;
 import io.holdfast.spi.placement.PeerStanding.Condition;
 import io.holdfast.spi.stream.Feed;
 import io.holdfast.spi.stream.Feeds;
+import io.holdfast.spi.transfer.ContentTransfers;
+import io.holdfast.spi.transfer.Transfer;
 import io.holdfast.testkit.api.FakeCluster;
 import io.holdfast.testkit.api.OpenApiContract;
 import io.holdfast.testkit.consensus.FakeConsensus;
@@ -29,10 +31,13 @@ import io.holdfast.testkit.copy.FakeCopyKeeper;
 import io.holdfast.testkit.placement.FakeMonitor;
 import io.holdfast.testkit.placement.FakePlacement;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -106,6 +111,7 @@ class RestOpenApiTest extends OpenApiContract {
         ask("POST", "/balance");
         ask("POST", "/unpins/confirm");
         ask("POST", "/ipfs/gc");
+        askForTransfers();
         lock();
         ask("POST", "/token", "", "Authorization: Basic YW5uOnNlY3JldA==");
     }
@@ -157,6 +163,18 @@ class RestOpenApiTest extends OpenApiContract {
         ask("DELETE", "/pins/ipfs/" + RestFixture.V1);
         ask("POST", "/pins", CID + "\nnonsense\n");
         ask("DELETE", "/pins?quiet=true", CID + "\n" + CID + "\n");
+    }
+
+    private void askForTransfers() throws IOException {
+        List<Transfer> transfers = new ArrayList<>(List.of(new Transfer("http", Transfer.Phase.WAITING, 1, 2, 3, 4, 5, "away")));
+        rest.api.addTransfers(
+                (ContentTransfers) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ContentTransfers.class},
+                        (proxy, method, args) -> method.getName().equals("list") ? transfers
+                                : CompletableFuture.runAsync(() -> transfers.removeIf(transfer -> transfer.name().equals(args[0])))));
+        assertThat(ask("GET", "/transfers").body()).contains("""
+                [{"name":"http","phase":"waiting","visited":1,"total":2,"copied":3,"bytes":4,"failed":5,"problem":"away"}]""");
+        ask("DELETE", "/transfers/http");
+        assertThat(transfers).isEmpty();
     }
 
     private void askForPeers() throws IOException {

@@ -6,6 +6,8 @@ import io.holdfast.keeper.internal.loop.Throttle;
 import io.holdfast.model.Cid;
 import io.holdfast.model.Pin;
 import io.holdfast.spi.copy.CopyKeeper;
+import io.holdfast.spi.copy.GuardedConnector;
+import io.holdfast.spi.ipfs.IpfsConnector;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.NullMarked;
@@ -27,6 +29,8 @@ public final class HandOver {
     private final CatchUp catchUp;
     private final Throttle calls;
     private volatile @Nullable Scan scan;
+    private @Nullable IpfsConnector scanned;
+    private boolean awaitsTransfer;
 
     /** One walk over the pinset. */
     private static final class Scan {
@@ -53,7 +57,16 @@ public final class HandOver {
     }
 
     /** As {@link CopyKeeper#handOver}. */
-    public String advance() {
+    public String advance(IpfsConnector serving) {
+        awaitsTransfer = GuardedConnector.hasOldStores(serving);
+        if (awaitsTransfer || !serving.equals(scanned)) {
+            // a scan sees only what the serving daemon holds
+            scan = null;
+            scanned = serving;
+        }
+        if (awaitsTransfer && policy.isLeaving()) {
+            return obstacle();
+        }
         Scan current = catchUp.isDone() ? begin() : null;
         if (current == null) {
             return policy.isLeaving() ? "its pinset has not caught up with the cluster" : "it is not leaving";
@@ -73,6 +86,9 @@ public final class HandOver {
 
     /** Why this leaving peer must stay for now; empty if it may go, or is not leaving. */
     public String obstacle() {
+        if (awaitsTransfer && policy.isLeaving()) {
+            return "it is still copying content from an old IPFS connector. holdfast:transfers shows the progress";
+        }
         Scan current = scan;
         if (current == null) {
             return policy.isLeaving() ? "its pins are moving to other peers" : "";

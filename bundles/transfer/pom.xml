@@ -1,0 +1,24 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.holdfast</groupId>
+    <artifactId>bundles</artifactId>
+    <version>0.2.0</version>
+  </parent>
+  <artifactId>transfer</artifactId>
+  <name>Holdfast: transfer</name>
+  <description>ContentTransfers: backs up and restores content, and copies it after a switch of connectors.</description>
+
+  <dependencies>
+    <dependency><groupId>io.holdfast</groupId><artifactId>model</artifactId></dependency>
+    <dependency><groupId>io.holdfast</groupId><artifactId>spi</artifactId></dependency>
+    <dependency><groupId>io.holdfast</groupId><artifactId>unixfs</artifactId></dependency>
+    <dependency><groupId>io.holdfast</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component.annotations</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.annotation.bundle</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,2 @@
+/** Copies the content of pins from any source to the serving daemon. */
+package io.holdfast.transfer.internal.copy;

@@ -1,0 +1,2 @@
+/** The stores of connectors that no longer serve. */
+package io.holdfast.transfer.internal.switching;
