@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 final class HoldfastPeer implements Member {
     private static final String ON_LOOPBACK = "/ip4/127.0.0.1/tcp/";
 
+    private final Distribution distribution;
     private final Path data;
     private final String id;
     private final URI rest;
@@ -26,8 +27,15 @@ final class HoldfastPeer implements Member {
 
     /** Prepares a peer that pins on the daemon at this address. */
     HoldfastPeer(Path data, String ipfs) throws IOException {
+        this(Distribution.get(), data, ipfs);
+        env.putAll(ClassArchives.made().with(Map.of()));
+    }
+
+    /** Prepares a peer of this distribution. It uses no class archive. */
+    HoldfastPeer(Distribution distribution, Path data, String ipfs) throws IOException {
+        this.distribution = distribution;
         this.data = data;
-        Distribution.Result made = Distribution.get().run(data, Map.of(), "init");
+        Distribution.Result made = distribution.run(data, Map.of(), "init");
         if (made.status() != 0) {
             throw new IOException("init: " + made.output());
         }
@@ -40,7 +48,6 @@ final class HoldfastPeer implements Member {
         env.put("CLUSTER_RESTAPI_HTTPLISTENMULTIADDRESS", ON_LOOPBACK + port);
         env.put("HOLDFAST_USE_IPFS", "http");
         env.put("CLUSTER_IPFSHTTP_NODEMULTIADDRESS", ipfs);
-        env.putAll(ClassArchives.made().with(Map.of()));
         found(List.of());
     }
 
@@ -59,12 +66,12 @@ final class HoldfastPeer implements Member {
 
     @Override
     public void launch() {
-        node = Distribution.get().launch(data, env);
+        node = distribution.launch(data, env);
     }
 
     /** Joins the cluster of this one. */
     void join(HoldfastPeer member) {
-        node = Distribution.get().launch(data, env, "--bootstrap", member.address());
+        node = distribution.launch(data, env, "--bootstrap", member.address());
     }
 
     /** The one of these that leads, as this one sees it. */

@@ -30,6 +30,7 @@ final class InstantDaemon implements AutoCloseable {
 
     private final ServerSocket server;
     private final AtomicLong pinned = new AtomicLong();
+    private final AtomicLong unpinned = new AtomicLong();
     private final Set<String> list = ConcurrentHashMap.newKeySet();
     /** What it lists instead; null = there is none. */
     private final Path file;
@@ -71,6 +72,11 @@ final class InstantDaemon implements AutoCloseable {
     /** Waits until so many pins have arrived. */
     void awaitPinned(long n) {
         eventually(n + " pins in the daemon", Duration.ofMinutes(3), pinned::get, p -> p >= n);
+    }
+
+    /** Waits until this many pins have been removed. */
+    void awaitUnpinned(long n) {
+        eventually(n + " unpins in the daemon", Duration.ofMinutes(3), unpinned::get, u -> u >= n);
     }
 
     private static void thread(Runnable work) {
@@ -161,7 +167,9 @@ final class InstantDaemon implements AutoCloseable {
             return bytes("200 OK", "{\"Pins\":[\"" + cid(target) + "\"]}\n");
         }
         if (target.startsWith("/api/v0/pin/rm")) {
-            list.remove(cid(target));
+            if (list.remove(cid(target))) {
+                unpinned.incrementAndGet();
+            }
             return bytes("200 OK", "{\"Pins\":[\"" + cid(target) + "\"]}\n");
         }
         if (target.startsWith("/api/v0/id")) {

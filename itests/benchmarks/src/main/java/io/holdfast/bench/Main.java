@@ -37,6 +37,7 @@ public final class Main {
         all.put("swap", new SwapBenchmark());
         all.put("cluster", new ClusterBenchmark());
         all.put("recover", new RecoverBenchmark());
+        all.put("release", new ReleaseBenchmark());
         all.put("network", new NetworkBenchmark());
         if (!all.keySet().containsAll(words)) {
             System.err.println("usage: run [--quick] [" + String.join("|", all.keySet()) + " ...]");
