@@ -8,12 +8,13 @@
   </parent>
   <artifactId>itest-chaos</artifactId>
   <name>Holdfast: chaos</name>
-  <description>Three packed nodes that are killed, paused and cut off from each other under load; nothing acknowledged may be lost. Run by .ci/run and by hand.</description>
+  <description>Packed nodes under load and faults; no acknowledged pin or content may be lost. Run by .ci/run and by hand.</description>
 
   <dependencies>
     <dependency><groupId>io.holdfast</groupId><artifactId>itest-harness</artifactId></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>testkit</artifactId></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>model</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- for the order of the build only: what runs is its folder -->
     <dependency>
       <groupId>io.holdfast</groupId><artifactId>distribution</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope>
