@@ -92,6 +92,7 @@ class MembershipIT {
         assertThat(refused.body()).contains("this peer was removed from its cluster");
         assertThat(c.node().tryExec("holdfast:raft").output()).contains("there is no log");
         b.pin(THIRD);
+        eventually("its departure has ended", BOUND, () -> Files.notExists(c.data.resolve("draining")));
 
         assertThat(c.node().exec("holdfast:join " + b.address())).startsWith("3 members:");
         all(a, b, c);

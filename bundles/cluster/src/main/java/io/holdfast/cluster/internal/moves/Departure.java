@@ -60,22 +60,27 @@ final class Departure {
 
     /** Stores the flag, and tells the keeper and the members. */
     CompletionStage<Void> set(String how) {
-        synchronized (this) {
-            if (!how.equals(flag.value())) {
-                flag.set(how);
-                isHandedOver = false;
-                round++;
-            }
-        }
+        store(how);
         return tellKeeper().thenCompose(isLeaving -> monitor.call(Monitor::publish));
     }
 
-    /** A peer that was removed still has its flag, but has nobody to hand over to. */
+    private synchronized void store(String how) {
+        if (!how.equals(flag.value())) {
+            flag.set(how);
+            isHandedOver = false;
+            round++;
+        }
+    }
+
+    /** Also ends the departure of a peer that has been removed. It would otherwise leave the next cluster that it joins. */
     private CompletionStage<Boolean> tellKeeper() {
         return consensus.call(c -> completedFuture(c.peers().size() > 1)).thenCompose(hasOthers -> keeper.call(k -> {
             synchronized (this) {
-                k.setLeaving(hasOthers && isLeaving());
-                return completedFuture(hasOthers && isLeaving());
+                if (!hasOthers && isLeaving()) {
+                    store(DrainFlag.NONE);
+                }
+                k.setLeaving(isLeaving());
+                return completedFuture(isLeaving());
             }
         }));
     }
