@@ -124,7 +124,8 @@ final class StateCommand {
             }
         }
         return Refetch.run(line.data(), List.copyOf(words),
-                (data, out) -> Offline.alone(home, data, line.logLevel(), "export" + Offline.progress(), out, System.err));
+                (data, out) -> Offline.alone(home, data, Node.Scope.PINSET, line.logLevel(), "export" + Offline.progress(), out,
+                        System.err));
     }
 
     private static boolean confirmed() throws UsageException {

@@ -25,7 +25,8 @@ final class ReleaseBenchmark implements Benchmark {
     public void run(Run run) throws Exception {
         String folder = System.getenv("HOLDFAST_RELEASED");
         if (folder == null || folder.isEmpty()) {
-            run.table().note("Without the release " + RELEASE + ": HOLDFAST_RELEASED is not set (itests/released/install makes that folder).");
+            run.table()
+                    .note("Without the release " + RELEASE + ": HOLDFAST_RELEASED is not set (itests/released/install makes that folder).");
             return;
         }
         Distribution released = Distribution.of(Path.of(folder, RELEASE + ".tar.gz"));
@@ -86,7 +87,8 @@ final class ReleaseBenchmark implements Benchmark {
         /** One peer uses the local consensus. Of several, the leader gets the requests, so that both versions do the same work. */
         void start(Run run, Distribution distribution, int peers) throws IOException {
             if (peers == 1) {
-                single = distribution.start(run.folder("node"), Map.of("HOLDFAST_USE_IPFS", "http", "CLUSTER_IPFSHTTP_NODEMULTIADDRESS", daemon()));
+                single = distribution.start(run.folder("node"),
+                        Map.of("HOLDFAST_USE_IPFS", "http", "CLUSTER_IPFSHTTP_NODEMULTIADDRESS", daemon()));
                 processes.add(new Proc(single.pid()));
                 rest = URI.create(single.rest());
                 return;
@@ -123,7 +125,8 @@ final class ReleaseBenchmark implements Benchmark {
 
         private Speed measure(String method, String[] batch, int clients, Consumer<InstantDaemon> awaitDone) throws Exception {
             double cpuBefore = cpu();
-            long requests = Clients.run(clients, batch.length, List.of(rest), (to, i) -> to.request(method, "/pins/" + batch[i]).good()).nanos();
+            long requests =
+                    Clients.run(clients, batch.length, List.of(rest), (to, i) -> to.request(method, "/pins/" + batch[i]).good()).nanos();
             long answered = System.nanoTime();
             daemons.forEach(awaitDone);
             double seconds = Numbers.seconds(requests + System.nanoTime() - answered);

@@ -28,6 +28,7 @@ import io.holdfast.keeper.internal.verify.Scrubber;
 import io.holdfast.keeper.internal.verify.TrackerWatch;
 import io.holdfast.keeper.internal.verify.Verifier;
 import io.holdfast.model.Cid;
+import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
 import io.holdfast.spi.copy.ConnectorGuard;

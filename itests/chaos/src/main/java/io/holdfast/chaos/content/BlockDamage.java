@@ -17,7 +17,8 @@ record BlockDamage(Site site, Items items, Random random) {
 
     /** Returns the number of damaged blocks. */
     int inflict(ContentPeer victim) throws IOException {
-        List<Block> blocks = new ArrayList<>(victim.files().intact(items.all().stream().flatMap(i -> i.promised().of(i.sample).stream()).toList()));
+        List<Block> blocks =
+                new ArrayList<>(victim.files().intact(items.all().stream().flatMap(i -> i.promised().of(i.sample).stream()).toList()));
         Collections.shuffle(blocks, random);
         int damaged = 0;
         for (int i = 0; i < blocks.size() && damaged < MAX_BLOCKS; i++) {

@@ -14,27 +14,21 @@ import java.util.stream.Stream;
 
 /** What a client can do: how often, to which items, and through which APIs. */
 enum Operation {
-    ADD(12, Turn::add, null, REST, PROXY, CONSOLE),
-    SHARDED_ADD(4, Turn::add, null, REST, PROXY),
+    ADD(12, Turn::add, null, REST, PROXY, CONSOLE), SHARDED_ADD(4, Turn::add, null, REST, PROXY),
     /** Pins content that no peer has yet. */
-    PIN_AHEAD(1, Turn::pin, null, REST, CONSOLE),
-    ADD_AGAIN(6, Turn::add, item -> true, REST, PROXY),
-    SAME_PIN(3, Turn::samePin, item -> hasPlainPin(item) && item.claims().pin().min() != 0, REST),
-    OTHER_PIN(14, Turn::pin, Operation::isPlainAndClaimed, REST, REST, PROXY, CONSOLE),
-    IMPORT(6, Turn::pin, Operation::isPlainAndClaimed, BULK, CONSOLE),
-    PATCH(6, Turn::patch, Operation::hasPlainPin, REST),
-    UPDATE(3, Turn::update, item -> hasPlainPin(item) && !item.claims().pin().isDirect(), REST, PROXY),
-    REQUEST(8, Turn::request, item -> item.claims().isClaimed(), PINNING_SERVICE),
-    REPLACE(4, Turn::replace, Operation::hasRequest, PINNING_SERVICE),
-    CANCEL(4, Turn::cancel, Operation::hasRequest, PINNING_SERVICE),
-    UNPIN(8, Turn::unpin, item -> item.claims().isClaimed(), REST, BULK, PROXY, CONSOLE),
-    RESTORE(3, Turn::restore, item -> item.trashed != null, REST),
+    PIN_AHEAD(1, Turn::pin, null, REST, CONSOLE), ADD_AGAIN(6, Turn::add, item -> true, REST, PROXY), SAME_PIN(3, Turn::samePin,
+            item -> hasPlainPin(item) && item.claims().pin().min() != 0,
+            REST), OTHER_PIN(14, Turn::pin, Operation::isPlainAndClaimed, REST, REST, PROXY, CONSOLE), IMPORT(6, Turn::pin,
+                    Operation::isPlainAndClaimed, BULK, CONSOLE), PATCH(6, Turn::patch, Operation::hasPlainPin, REST), UPDATE(3,
+                            Turn::update, item -> hasPlainPin(item) && !item.claims().pin().isDirect(), REST,
+                            PROXY), REQUEST(8, Turn::request, item -> item.claims().isClaimed(), PINNING_SERVICE), REPLACE(4, Turn::replace,
+                                    Operation::hasRequest, PINNING_SERVICE), CANCEL(4, Turn::cancel, Operation::hasRequest,
+                                            PINNING_SERVICE), UNPIN(8, Turn::unpin, item -> item.claims().isClaimed(), REST, BULK, PROXY,
+                                                    CONSOLE), RESTORE(3, Turn::restore, item -> item.trashed != null, REST),
     /** Stores the blocks without a pin, so that a pin that waits for them can finish. */
-    DELIVER(2, Turn::deliver, item -> isPlainAndClaimed(item) && item.promised() == Depth.NOTHING, REST, PROXY),
-    RECOVER(2, Turn::recover, item -> item.claims().isClaimed(), REST, CONSOLE),
-    DRAIN(2, Turn::drain, item -> true, REST, CONSOLE),
-    REBALANCE(1, Turn::rebalance, item -> true, REST, CONSOLE),
-    READ(10, Turn::read, item -> item.promised() == Depth.ALL, REST);
+    DELIVER(2, Turn::deliver, item -> isPlainAndClaimed(item) && item.promised() == Depth.NOTHING, REST, PROXY), RECOVER(2, Turn::recover,
+            item -> item.claims().isClaimed(), REST, CONSOLE), DRAIN(2, Turn::drain, item -> true, REST, CONSOLE), REBALANCE(1,
+                    Turn::rebalance, item -> true, REST, CONSOLE), READ(10, Turn::read, item -> item.promised() == Depth.ALL, REST);
 
     /** Null if the operation needs a new item. */
     final Predicate<Item> fits;

@@ -62,8 +62,9 @@ record Turn(Site site, Items items, Random random, ContentPeer peer, Api api) {
         PinChoice drawn = choice();
         PinChoice old = item.claims().pin();
         boolean isMove = drawn.expiry() == null;
-        String query = isMove ? "replication-min=%d&replication-max=%d&meta-holdfast/place=%s".formatted(drawn.min(), drawn.max(), drawn.place())
-                : "expire-at=" + drawn.expiry();
+        String query =
+                isMove ? "replication-min=%d&replication-max=%d&meta-holdfast/place=%s".formatted(drawn.min(), drawn.max(), drawn.place())
+                        : "expire-at=" + drawn.expiry();
         return change(item, "patch " + query, () -> Api.rest(peer, "PATCH", "/pins/" + item.cid() + "?" + query),
                 claims -> claims.withPin(isMove ? old.placedAs(drawn) : old.expiring(drawn.expiry())));
     }
@@ -95,7 +96,8 @@ record Turn(Site site, Items items, Random random, ContentPeer peer, Api api) {
 
     Outcome cancel(Item item) {
         String name = anyRequest(item);
-        return change(item, "cancel " + name, () -> Outcome.of(HttpCall.send(peer.pinningPort, "DELETE", "/pins/" + item.requestIds.get(name))),
+        return change(item, "cancel " + name,
+                () -> Outcome.of(HttpCall.send(peer.pinningPort, "DELETE", "/pins/" + item.requestIds.get(name))),
                 claims -> claims.withoutRequest(name));
     }
 
@@ -127,7 +129,8 @@ record Turn(Site site, Items items, Random random, ContentPeer peer, Api api) {
 
     Outcome recover(Item item) {
         return noted(item, "recover",
-                () -> api == Api.CONSOLE ? Api.console(peer, "recover " + item.cid()) : Api.rest(peer, "POST", "/pins/" + item.cid() + "/recover"));
+                () -> api == Api.CONSOLE ? Api.console(peer, "recover " + item.cid())
+                        : Api.rest(peer, "POST", "/pins/" + item.cid() + "/recover"));
     }
 
     /** Drains a peer, and ends all other drains. Every other time it only ends them. */

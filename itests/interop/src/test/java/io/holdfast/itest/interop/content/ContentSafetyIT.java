@@ -109,7 +109,8 @@ class ContentSafetyIT {
                 absent.add(cluster.sample());
                 ok(kubo.rest("POST", "/pins/" + absent.get(i).cid() + "?" + on(kubo)));
             }
-            eventually("kubo is busy", BOUND, () -> kubo.rest("GET", "/pins?local=true&filter=pinning").text().lines().count(), n -> n >= 10);
+            eventually("kubo is busy", BOUND, () -> kubo.rest("GET", "/pins?local=true&filter=pinning").text().lines().count(),
+                    n -> n >= 10);
             ok(kubo.add(sample, on(kubo)));
             assertThat(ok(kubo.kubo().call("pin/ls?type=recursive"))).contains(sample.cid());
         } finally {

@@ -52,7 +52,8 @@ final class MixedCluster implements AutoCloseable {
     void awaitPlaceable() {
         for (ContentPeer peer : peers) {
             for (String metric : List.of("ping", "freespace", "tag:region")) {
-                eventually(peer + " has the metric " + metric + " of all peers", BOUND, () -> peer.rest("GET", "/monitor/metrics/" + metric),
+                eventually(peer + " has the metric " + metric + " of all peers", BOUND,
+                        () -> peer.rest("GET", "/monitor/metrics/" + metric),
                         answer -> peers.stream().allMatch(other -> answer.text().contains(other.id())));
             }
         }
@@ -64,7 +65,8 @@ final class MixedCluster implements AutoCloseable {
 
     /** The parameters of a pin that these peers hold. */
     static String on(ContentPeer... holders) {
-        return "replication=" + holders.length + "&user-allocations=" + Stream.of(holders).map(ContentPeer::id).collect(Collectors.joining(","));
+        return "replication=" + holders.length + "&user-allocations="
+                + Stream.of(holders).map(ContentPeer::id).collect(Collectors.joining(","));
     }
 
     /** Adds a new file, and waits until these peers have pinned it. */
