@@ -9,6 +9,8 @@ import io.holdfast.model.PinType;
 import io.holdfast.model.Times;
 import io.holdfast.spi.claim.ClaimChange;
 import io.holdfast.spi.claim.ShardSet;
+import io.holdfast.spi.claim.ShardTask;
+import io.holdfast.spi.state.PinChange;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -86,6 +88,34 @@ class RemovedPinsTest {
         assertThat(a.keeper.verify(b.id, root.cid()).toCompletableFuture().join().size()).isEqualTo("firstsecond".length());
         b.daemon.faults().delete(cid("first"));
         assertThat(a.keeper.verify(b.id, root.cid()).toCompletableFuture().join().damage()).startsWith("shard " + cid("first"));
+    }
+
+    @Test
+    void anImportedRootProvesNothingUntilItsShardsAreKnownAndPinned() {
+        Pin root = new Pin(cid("root"), pin("root", b).options(), PinType.META, List.of(), 0, cid("dag"), Times.ZERO);
+        ShardSet set = ShardSet.of(root).orElseThrow();
+        commit(new ClaimChange.Put(root));
+        replace("x", "root");
+        assertThat(a.holds("x")).as("while the cluster DAG is unread").isTrue();
+
+        commit(new ClaimChange.Link(set, List.of(cid("shard"))));
+        commit(new ClaimChange.Finish(set, ShardTask.find(a.state, set).orElseThrow().generation()));
+        cluster.pass(A_WHILE);
+        assertThat(a.record("x").keptFor()).contains("shard " + cid("shard") + ": it is not in the pinset");
+
+        commit(new ClaimChange.Put(new Pin(cid("shard"), root.options(), PinType.SHARD, List.of(b.id), -1, null, Times.ZERO)));
+        b.hold("shard");
+        cluster.pass(A_WHILE);
+        assertThat(a.holds("x")).isFalse();
+    }
+
+    @Test
+    void aRootOfAnOlderVersionGetsLinkedWhenItReplacesAPin() {
+        Pin root = new Pin(cid("root"), pin("root", b).options(), PinType.META, List.of(), 0, cid("dag"), Times.ZERO);
+        cluster.commit(PinChange.put(root));
+        replace("x", "root");
+        assertThat(a.holds("x")).isTrue();
+        assertThat(ShardTask.find(a.state, ShardSet.of(root).orElseThrow())).isPresent();
     }
 
     @Test

@@ -84,6 +84,9 @@ final class PinLedger {
         }
         out.accept(PinChange.remove(pin.cid()));
         links.pinChanged(pin, null, replacedBy, position);
+        if (replacedBy != null) {
+            links.linkSuccessor(replacedBy, position);
+        }
         if (PinEdits.isPart(pin)) {
             links.partRemoved(pin.cid());
             if (PinEdits.metadata(pin).containsKey(ShardSet.UPLOAD_MARK)) {

@@ -81,6 +81,11 @@ final class ShardLinks {
         }
     }
 
+    /** The keeper asks for all parts of a root that replaces a pin, so a root of an older version must get its links. */
+    void linkSuccessor(Cid successor, long position) {
+        pins.apply(successor).flatMap(ShardSet::of).ifPresent(set -> link(set, List.of(), position));
+    }
+
     /** @return whether the link existed */
     boolean unlink(ShardSet set, Cid part) {
         if (records.get(ClaimKeys.set(part, set)) == null) {

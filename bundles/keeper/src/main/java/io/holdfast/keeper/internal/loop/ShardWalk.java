@@ -28,23 +28,26 @@ public final class ShardWalk {
     /**
      * Visits the parts that are left.
      *
-     * @param visit completes with an empty text to go on, or with the reason to stop at this part
+     * @param visit     completes with an empty text to go on, or with the reason to stop at this part
+     * @param ifMissing gives that text for a part that is not in the pinset
      * @return that reason; empty after the last part
      */
-    public CompletableFuture<String> resume(Function<Pin, CompletionStage<String>> visit) {
+    public CompletableFuture<String> resume(Function<Pin, CompletionStage<String>> visit, Function<Cid, String> ifMissing) {
         CompletableFuture<String> result = new CompletableFuture<>();
-        step(visit, result);
+        step(cid -> {
+            Pin part = context.peer().pin(cid);
+            return part == null ? completedFuture(ifMissing.apply(cid)) : visit.apply(part);
+        }, result);
         return result;
     }
 
-    private void step(Function<Pin, CompletionStage<String>> visit, CompletableFuture<String> result) {
+    private void step(Function<Cid, CompletionStage<String>> visit, CompletableFuture<String> result) {
         context.loop().<Boolean>call(() -> {
             List<Cid> next = context.peer().state().get(state -> set.parts(state, after, 1));
             if (next.isEmpty()) {
                 return completedFuture(result.complete(""));
             }
-            Pin part = context.peer().pin(next.get(0));
-            return (part == null ? completedFuture("") : visit.apply(part)).thenApply(reason -> {
+            return visit.apply(next.get(0)).thenApply(reason -> {
                 if (!reason.isEmpty()) {
                     return result.complete(reason);
                 }

@@ -40,12 +40,18 @@ public final class ShardProofs {
         if (set == null) {
             return proofs.collect(demand);
         }
+        if (!context.peer().state().<Boolean>get(set::isLinked)) {
+            // a walk over the parts that are linked so far would prove too little, or nothing
+            walks.remove(set);
+            return CompletableFuture.completedFuture("the list of its shards has not been read yet");
+        }
         Progress known = walks.get(set);
         if (known != null && (!known.lack.isDone() || known.lack.join().isEmpty())) {
             return known.lack;
         }
         ShardWalk walk = known == null ? new ShardWalk(context, set) : known.walk;
-        Progress next = new Progress(walk, walk.resume(this::collect).exceptionally(e -> "its shards cannot be listed now"));
+        Progress next = new Progress(walk, walk.resume(this::collect, part -> "shard " + part + ": it is not in the pinset")
+                .exceptionally(e -> "its shards cannot be listed now"));
         walks.put(set, next);
         if (walks.size() > MAX_ROOTS) {
             walks.remove(walks.keySet().iterator().next());

@@ -48,8 +48,8 @@ public final class PinVerification {
         }
         AtomicReference<CopyState> sum = new AtomicReference<>(CopyState.unknown(root.cid()));
         return new ShardWalk(context, set).resume(part -> !context.peer().isAllocated(part) ? completedFuture("")
-                : verifyCopy(part).thenAccept(state -> sum.accumulateAndGet(state, PinVerification::add)).thenApply(added -> ""))
-                .thenApply(done -> sum.get());
+                : verifyCopy(part).thenAccept(state -> sum.accumulateAndGet(state, PinVerification::add)).thenApply(added -> ""),
+                missing -> "").thenApply(done -> sum.get());
     }
 
     /** Adds up the sizes, and keeps the first damage. */
