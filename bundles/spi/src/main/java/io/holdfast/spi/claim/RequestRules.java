@@ -23,7 +23,12 @@ import org.jspecify.annotations.Nullable;
 /** Applies changes of pin requests to the claims of their CIDs. */
 @NullMarked
 final class RequestRules {
-    private static final int PAGE = 256;
+    /** Each request may be large. */
+    private static final int PAGE = 16;
+    /** One change is written at once, so the requests that it moves to the trash must fit in memory. All members must use the same. */
+    private static final long MAX_TRASHED_BYTES = 8 << 20;
+    /** What a request costs beside its own bytes: its keys and its ticket. */
+    private static final int TRASHED_OVERHEAD = 512;
 
     private final RecordView records;
     private final ClaimRecords claims;
@@ -86,12 +91,16 @@ final class RequestRules {
         }
     }
 
-    /** Removes all requests for this CID, and hands each to the trash. */
+    /** Removes all requests for this CID, and hands the newest ones to the trash. */
     void removeAll(Cid cid, Consumer<PinRequest> trash) {
         WriteBatch edit = RequestEdit.unpin(cid, claims.requests()).records();
         List<PinRequest> page = page(cid, CreationRange.ALL);
-        while (!page.isEmpty()) {
-            page.forEach(trash);
+        long bytes = 0;
+        while (!page.isEmpty() && bytes < MAX_TRASHED_BYTES) {
+            for (int i = 0; i < page.size() && bytes < MAX_TRASHED_BYTES; i++) {
+                trash.accept(page.get(i));
+                bytes += page.get(i).encode().length + TRASHED_OVERHEAD;
+            }
             page = page(cid, new CreationRange(0, page.get(page.size() - 1).created().toEpochMilli()));
         }
         records.add(edit);

@@ -10,6 +10,7 @@ import io.holdfast.model.PinOptions;
 import io.holdfast.model.PinType;
 import io.holdfast.model.Times;
 import io.holdfast.spi.claim.ClaimChange;
+import io.holdfast.spi.claim.ClaimEdit;
 import io.holdfast.spi.claim.Claims;
 import io.holdfast.spi.claim.PinPatch;
 import io.holdfast.spi.claim.RemovedPin;
@@ -190,6 +191,24 @@ class ClaimRulesTest {
         assertThat(Trash.claims(state, X).orElseThrow().own().options().expireAt()).isEqualTo(SOON);
         assertThat(Trash.requests(state, X, null, 10)).extracting(PinRequest::id).containsExactly("a", "b");
         assertThat(Claims.expired(state, LATER, 10)).isEmpty();
+    }
+
+    @Test
+    void anUnpinTakesOnlyTheNewestOfManyLargeRequestsIntoTheTrash() {
+        Map<String, String> meta = Map.of("k", "v".repeat(250_000));
+        for (int i = 0; i < 100; i++) {
+            PinRequest request = new PinRequest("r" + i, X, "", List.of(), meta, NOW);
+            apply(new ClaimChange.Request(RequestChange.add(request, Pin.of(X)), NOW));
+        }
+        try (ClaimEdit edit = new ClaimEdit(state, state::get, change -> {})) {
+            edit.apply(new ClaimChange.Remove(X, NOW), state.position() + 1);
+            assertThat(edit.pendingBytes()).as("bytes that one entry of the log holds in memory").isLessThan(10 << 20);
+        }
+        apply(new ClaimChange.Remove(X, NOW));
+        try (PinRequests requests = PinRequests.of(state).orElseThrow()) {
+            assertThat(requests.isEmpty()).isTrue();
+        }
+        assertThat(Trash.requests(state, X, null, 1)).extracting(PinRequest::id).containsExactly("r66");
     }
 
     @Test
