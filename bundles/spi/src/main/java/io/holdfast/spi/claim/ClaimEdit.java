@@ -139,6 +139,9 @@ public final class ClaimEdit implements AutoCloseable {
     private void patch(Pin pin, PinPatch patch, @Nullable Reallocation move) {
         Claims old = claims.load(pin);
         Pin claim = old.own() == null ? pin : old.own();
+        if (patch.overfills(claim)) {
+            return;
+        }
         Pin patched = underItsRoots(patch.applyTo(claim));
         if (move != null && !patched.everywhere() && patched.type() != PinType.META) {
             patched = move.of(patched).orElse(patched);

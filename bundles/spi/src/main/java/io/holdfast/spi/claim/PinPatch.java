@@ -27,10 +27,25 @@ public record PinPatch(@Nullable String name, int replicationMin, int replicatio
         Map<String, String> metadata, @Nullable List<Multiaddr> origins) {
     /** Changes nothing. */
     public static final PinPatch NONE = new PinPatch(null, 0, 0, null, null, Map.of(), null);
+    /** Patches add up, so without a limit a pin could outgrow a line of an import, and then the heap. All members must use the same. */
+    public static final int MAX_METADATA = 128 << 10;
+    private static final int KEY_OVERHEAD = 16;
 
     public PinPatch {
         metadata = Map.copyOf(metadata);
         origins = origins == null ? null : List.copyOf(origins);
+    }
+
+    /** Whether this patch would grow the pin's metadata beyond {@link #MAX_METADATA} characters. Such a patch has no effect. */
+    public boolean overfills(Pin pin) {
+        long size = metadata.isEmpty() ? 0 : metadataSize(applyTo(pin));
+        return size > MAX_METADATA && size > metadataSize(pin);
+    }
+
+    /** The place rule does not count, so that every pin can move. */
+    private static long metadataSize(Pin pin) {
+        return PinEdits.metadata(pin).entrySet().stream().filter(entry -> !entry.getKey().equals(ShardTerms.PLACE))
+                .mapToLong(entry -> entry.getKey().length() + entry.getValue().length() + KEY_OVERHEAD).sum();
     }
 
     /** The pin with these changes. If one named factor contradicts the other, the other gets the same value. */

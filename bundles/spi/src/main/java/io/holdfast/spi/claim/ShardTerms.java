@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record ShardTerms(int replicationMin, int replicationMax, Instant expireAt, String place) {
-    private static final String PLACE = "holdfast/place";
+    static final String PLACE = "holdfast/place";
 
     static ShardTerms of(Pin root) {
         PinOptions options = root.options();

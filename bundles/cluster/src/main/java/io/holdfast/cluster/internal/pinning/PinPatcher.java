@@ -78,9 +78,17 @@ public final class PinPatcher {
                 throw new ClusterException.Invalid("metadata: found the key " + key + ", expected one that the cluster does not set");
             }
         }
-        Pin wanted = patch.applyTo(pin);
+        Pin wanted = patch.applyTo(withRoomFor(patch, pin));
         PlaceRule.check(wanted);
         return wanted;
+    }
+
+    private static Pin withRoomFor(PinPatch patch, Pin pin) {
+        if (patch.overfills(pin)) {
+            throw new ClusterException.Invalid(
+                    "metadata: found too much for this pin, expected at most " + PinPatch.MAX_METADATA + " characters in all");
+        }
+        return pin;
     }
 
     private static void refuse(boolean isWrong, String text) {
@@ -143,6 +151,7 @@ public final class PinPatcher {
         return log.isTaken()
                 .<Object>thenCompose(isTaken -> (isTaken ? log.commit(new ClaimChange.Patch(cid, patch, move)) : pinning.submit(whole))
                         .thenApply(v -> cid))
-                .thenCompose(v -> pinning.get(cid));
+                // a concurrent patch may have taken the room
+                .thenCompose(v -> pinning.get(cid)).thenApply(now -> withRoomFor(patch, now));
     }
 }

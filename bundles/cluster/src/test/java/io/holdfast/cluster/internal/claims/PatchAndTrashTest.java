@@ -103,6 +103,23 @@ class PatchAndTrashTest {
     }
 
     @Test
+    void patchesCannotGrowAPinWithoutLimit() {
+        String value = "v".repeat(50_000);
+        pin(X, OPTIONS.withMetadata(Map.of("a", value)));
+        peer.interloper = () -> patch(metadata("b", value));
+        assertThatThrownBy(() -> patch(metadata("c", value))).hasMessageContaining("expected at most 131072");
+        assertThatThrownBy(() -> patch(metadata("d", value))).hasMessageContaining("expected at most 131072");
+        assertThat(peer.stored(X).options().metadata()).containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void aPinWithMuchMetadataCanStillMoveAndShrink() {
+        pin(X, OPTIONS.withMetadata(Map.of("a", "v".repeat(200_000), "b", "v")));
+        assertThat(patch(metadata(PlaceRule.KEY, "peer:" + OTHER)).allocations()).containsExactly(OTHER);
+        assertThat(patch(metadata("b", "")).options().metadata()).containsOnlyKeys("a", PlaceRule.KEY);
+    }
+
+    @Test
     void aPinThatComesJustBeforeAnExpiryWins() {
         pin(X, OPTIONS.withExpireAt(peer.now().plusSeconds(60)));
         pin(Y, OPTIONS.withExpireAt(peer.now().plusSeconds(120)));
