@@ -167,8 +167,8 @@ public final class FormerPinsets {
     }
 
     /**
-     * From now on protects only the pins that this State lacks, or no longer allocates to this peer. After a failure, the protection
-     * stays as it is, and {@link #update} tries again.
+     * From now on protects only the pins that this State lacks, has made direct, or no longer allocates to this peer. After a failure,
+     * the protection stays as it is, and {@link #update} tries again.
      *
      * @param state the cluster's present pinset
      */
@@ -179,7 +179,7 @@ public final class FormerPinsets {
             long position = state.position();
             for (FormerPinset pinset : holding) {
                 boolean wasKnown = pinset.isKnown();
-                pinset.keepOnly(old -> state.get(old.cid()).map(now -> now.remoteFor(self) && !old.remoteFor(self)).orElse(true));
+                pinset.keepOnly(old -> state.get(old.cid()).map(now -> asksForLess(now, old)).orElse(true));
                 pinset.summary().filter(pins -> !wasKnown).ifPresent(pins -> LOG.warn("{}", pins));
             }
             comparedAt = position;
@@ -190,6 +190,10 @@ public final class FormerPinsets {
             due = System.nanoTime() + PAUSE_AFTER_FAILURE;
             warn(e);
         }
+    }
+
+    private boolean asksForLess(Pin now, Pin old) {
+        return !old.remoteFor(self) && (now.remoteFor(self) || (now.maxDepth() == 0 && old.maxDepth() != 0));
     }
 
     /** Gives up the pins that {@link #summaries} reports. */

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
+import io.holdfast.model.PinMode;
+import io.holdfast.model.PinOptions;
 import io.holdfast.model.PinProto;
 import io.holdfast.model.json.Json;
 import io.holdfast.spi.consensus.FormerPins;
@@ -58,6 +60,17 @@ class FormerPinsetsTest {
 
     private List<Integer> held() {
         return IntStream.range(0, 100).filter(n -> former.reasonToKeep(cid(n)).isPresent()).boxed().toList();
+    }
+
+    @Test
+    void holdsARecursivePinThatTheNewPinsetHasAsDirect() throws IOException {
+        Pin direct = Pin.of(cid(1), PinOptions.DEFAULT.withReplication(-1, -1).withMode(PinMode.DIRECT));
+        Pin recursive = Pin.of(cid(1), PinOptions.DEFAULT.withReplication(-1, -1));
+        former.save(with(recursive));
+        former.compareWith(with(direct));
+        assertThat(held()).containsExactly(1);
+        former.compareWith(with(recursive));
+        assertThat(held()).isEmpty();
     }
 
     @Test
