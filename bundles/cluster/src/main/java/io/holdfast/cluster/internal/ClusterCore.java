@@ -315,7 +315,8 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
 
     @Override
     public CompletionStage<HeldUnpins> releaseUnpins() {
-        CompletionStage<Void> former = formerPins().isEmpty() ? CompletableFuture.completedFuture(null) : consensus.call(Consensus::releaseFormerPins);
+        CompletionStage<Void> former = formerPins().isEmpty() ? CompletableFuture.completedFuture(null)
+                : consensus.call(Consensus::releaseFormerPins);
         return former.thenCompose(released -> tracker.call(t -> {
             HeldUnpins held = t.heldUnpins();
             return held.isEmpty() ? CompletableFuture.completedFuture(held) : t.releaseUnpins().thenApply(v -> held);
@@ -328,8 +329,8 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
     }
 
     @Override
-    public Optional<PinsetComparison> comparison() {
-        return obstacles.comparison();
+    public Optional<PinsetComparison> pinsetComparison() {
+        return obstacles.pinsetComparison();
     }
 
     private <T> CompletionStage<T> readPin(Supplier<CompletionStage<T>> read) {
@@ -461,7 +462,8 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
         if (!local) {
             return members.recover(cid, config.followerMode());
         }
-        return pinning.get(cid).thenCompose(there -> tracker.call(t -> recovery.recover(t, cid))).thenApply(i -> statuses.single(cid, i, true));
+        return pinning.get(cid).thenCompose(there -> tracker.call(t -> recovery.recover(t, cid)))
+                .thenApply(i -> statuses.single(cid, i, true));
     }
 
     @Override

@@ -73,15 +73,15 @@ final class Obstacles {
         }
     }
 
-    Optional<PinsetComparison> comparison() {
+    Optional<PinsetComparison> pinsetComparison() {
         try (Lease<Consensus> held = held(consensus)) {
-            return held == null ? Optional.empty() : held.service().comparison();
+            return held == null ? Optional.empty() : held.service().pinsetComparison();
         }
     }
 
     /** The answer to a read of the pinset while that is known to be wrong; empty if it may be read. */
     Optional<ClusterException> wrongPinset() {
-        return comparison().filter(last -> last.result() == PinsetComparison.Result.DIFFERS)
+        return pinsetComparison().filter(last -> last.result() == PinsetComparison.Result.DIFFERS)
                 .map(last -> new ClusterException.NotReady("this peer's pinset is wrong: " + last.detail(), Duration.ofSeconds(1)));
     }
 

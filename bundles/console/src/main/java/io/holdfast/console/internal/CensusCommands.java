@@ -2,8 +2,8 @@ package io.holdfast.console.internal;
 
 import io.holdfast.model.PinType;
 import io.holdfast.spi.census.Census;
-import io.holdfast.spi.census.Copy;
 import io.holdfast.spi.census.CopyQuery;
+import io.holdfast.spi.census.MemberCopy;
 import io.holdfast.spi.census.PinCopies;
 import io.holdfast.spi.census.PinReport;
 import io.holdfast.spi.census.Safety;
@@ -74,7 +74,7 @@ public final class CensusCommands {
         found.copies().forEach(copy -> out.println("    > " + (copy.peer() == null ? "" : copy.peer() + ": ") + words(copy)));
     }
 
-    static String words(Copy copy) {
+    static String words(MemberCopy copy) {
         return copy.status().text() + (copy.detail().isEmpty() ? "" : ": " + Texts.printable(copy.detail()));
     }
 

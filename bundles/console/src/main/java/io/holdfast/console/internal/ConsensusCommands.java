@@ -127,7 +127,7 @@ final class ConsensusCommands {
         table.row("committed", Long.toString(log.committed()));
         table.row("applied", Long.toString(log.applied()));
         table.row("snapshot", log.snapshot() == 0 ? "none" : "up to " + log.snapshot());
-        table.row("pinset", ask(Consensus::comparison).map(ConsensusCommands::describe).orElse("not compared yet"));
+        table.row("pinset", ask(Consensus::pinsetComparison).map(ConsensusCommands::describe).orElse("not compared yet"));
         out.print(table);
         Table members = new Table("MEMBER", "CONNECTED", "HAS UP TO", "BEHIND", "HEARD");
         for (LogStatus.Member m : log.members()) {

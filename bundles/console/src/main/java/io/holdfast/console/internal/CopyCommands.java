@@ -3,7 +3,7 @@ package io.holdfast.console.internal;
 import io.holdfast.model.Cid;
 import io.holdfast.spi.cluster.Cluster;
 import io.holdfast.spi.copy.CopyKeeper;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.copy.MemberKeepers;
 import io.holdfast.spi.part.Parts;
 import java.io.PrintStream;
@@ -74,7 +74,7 @@ public final class CopyCommands {
     @Descriptor("lists the copies that wait for a repair: damaged [--peer P]")
     public void damaged(CommandSession session, String[] words) {
         CopyPrinter printer = printer(HoldfastCommands.out(session), withoutArguments("damaged", words));
-        printer.list(keepers.list(printer.only(), CopyKeeper::damaged), CopyState::damage, "no copy is known to be damaged");
+        printer.list(keepers.list(printer.only(), CopyKeeper::damaged), CopyRecord::damage, "no copy is known to be damaged");
     }
 
     /** Lists the kept copies. */
@@ -85,7 +85,7 @@ public final class CopyCommands {
 
     void kept(PrintStream out, String... words) {
         CopyPrinter printer = printer(out, withoutArguments("kept", words));
-        printer.list(keepers.list(printer.only(), CopyKeeper::kept), CopyState::keptFor, "no copy waits to be released");
+        printer.list(keepers.list(printer.only(), CopyKeeper::kept), CopyRecord::keptFor, "no copy waits to be released");
     }
 
     /** Releases kept copies without proof. */

@@ -1,7 +1,7 @@
 package io.holdfast.console.internal;
 
 import io.holdfast.model.PeerId;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.copy.KeeperStatus;
 import io.holdfast.spi.copy.MemberKeepers.Answer;
 import io.holdfast.spi.placement.PeerStanding;
@@ -50,7 +50,7 @@ final class CopyPrinter {
         end();
     }
 
-    void list(Feed<Answer<CopyState>> copies, Function<CopyState, String> reason, String ifEmpty) {
+    void list(Feed<Answer<CopyRecord>> copies, Function<CopyRecord, String> reason, String ifEmpty) {
         waiting.each(copies, answer -> print(answer, copy -> copy.cid() + " since " + time(copy.since()) + ": " + reason.apply(copy)));
         if (lines == 0) {
             out.println(ifEmpty);
@@ -59,7 +59,7 @@ final class CopyPrinter {
     }
 
     /** Also fails if a copy is damaged, so that a script can tell. */
-    void verified(List<Answer<CopyState>> answers) {
+    void verified(List<Answer<CopyRecord>> answers) {
         each(answers, copy -> {
             if (!copy.damage().isEmpty()) {
                 return "damaged: " + copy.damage();

@@ -2,8 +2,8 @@ package io.holdfast.console.internal;
 
 import io.holdfast.model.Cid;
 import io.holdfast.model.PeerId;
-import io.holdfast.spi.census.Copy;
 import io.holdfast.spi.census.CopyStatus;
+import io.holdfast.spi.census.MemberCopy;
 import io.holdfast.spi.census.PinReport;
 import io.holdfast.spi.cluster.Cluster;
 import io.holdfast.spi.placement.Balance;
@@ -102,7 +102,7 @@ public final class PlacementCommands {
                 : "a new pin would be refused: " + Texts.printable(why.refusal()));
     }
 
-    private static String holds(Copy copy) {
+    private static String holds(MemberCopy copy) {
         return copy.status() == CopyStatus.PINNED ? "yes" : (copy.status().isWhole() ? "yes, " : "no, ") + CensusCommands.words(copy);
     }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinOptions;
-import io.holdfast.spi.census.Copy;
 import io.holdfast.spi.census.CopyStatus;
+import io.holdfast.spi.census.MemberCopy;
 import io.holdfast.spi.census.Safety;
 import io.holdfast.testkit.api.FakeCluster;
 import io.holdfast.testkit.placement.FakePlacement;
@@ -47,7 +47,7 @@ class PlacementCommandsTest {
 
     @Test
     void aPinIsExplained() {
-        cluster.census.with(Pin.of(TestPins.cid(1)), Safety.SAFE, new Copy(FakePlacement.FIRST, CopyStatus.PINNED, ""));
+        cluster.census.with(Pin.of(TestPins.cid(1)), Safety.SAFE, new MemberCopy(FakePlacement.FIRST, CopyStatus.PINNED, ""));
         commands.explain(out, TestPins.cid(1).toString());
         assertThat(said())
                 .startsWith("safe: 1 of 1 copy; 1000 bytes as declared, no verified copy\nshould be on 1 to 2 peers where region:eu\n")
@@ -62,7 +62,7 @@ class PlacementCommandsTest {
         census.lost(out);
         assertThat(said()).isEqualTo("every pin has a copy\n");
         cluster.census.with(Pin.of(TestPins.cid(1), PinOptions.DEFAULT.withName("film")), Safety.LOST,
-                new Copy(FakePlacement.FIRST, CopyStatus.DAMAGED, "a block is altered"));
+                new MemberCopy(FakePlacement.FIRST, CopyStatus.DAMAGED, "a block is altered"));
         commands.explain(out, TestPins.cid(1).toString());
         assertThat(said()).startsWith("lost: 0 of 1 copy").containsPattern("ams-1 .* no, damaged: a block is altered +yes");
         census.lost(out);

@@ -6,7 +6,7 @@ import io.holdfast.model.PeerId;
 import io.holdfast.model.PinFilter;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.copy.CopyKeeper;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.event.Event;
 import io.holdfast.spi.event.EventKind;
 import io.holdfast.spi.event.EventListener;
@@ -168,7 +168,7 @@ public final class MemberWatch {
     /** A copy that waits for proof may be the last one, so the peer must keep running. Without an answer, there may be one. */
     private boolean keepsNeededCopy(PeerId peer) {
         try {
-            for (List<CopyState> page = kept(peer, null); !page.isEmpty(); page = kept(peer, page.get(page.size() - 1).cid())) {
+            for (List<CopyRecord> page = kept(peer, null); !page.isEmpty(); page = kept(peer, page.get(page.size() - 1).cid())) {
                 if (page.stream().anyMatch(copy -> state.get(serving -> serving.get(copy.cid())).isPresent())) {
                     return true;
                 }
@@ -179,7 +179,7 @@ public final class MemberWatch {
         }
     }
 
-    private List<CopyState> kept(PeerId peer, @Nullable Cid after) {
+    private List<CopyRecord> kept(PeerId peer, @Nullable Cid after) {
         return keeper.call(serving -> serving.kept(peer, after, PAGE)).toCompletableFuture().copy()
                 .orTimeout(KEEPER_SECONDS, TimeUnit.SECONDS)
                 .join();

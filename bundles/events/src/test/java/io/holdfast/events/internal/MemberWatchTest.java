@@ -7,7 +7,7 @@ import io.holdfast.model.Pin;
 import io.holdfast.model.PinOptions;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.copy.CopyKeeper;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.monitor.Monitor;
 import io.holdfast.spi.state.State;
 import io.holdfast.testkit.consensus.FakeConsensus;
@@ -34,7 +34,7 @@ class MemberWatchTest {
 
     private final MapState state = new MapState();
     private final FakeMonitor monitor = new FakeMonitor();
-    private final List<CopyState> kept = new ArrayList<>();
+    private final List<CopyRecord> kept = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
     private final TestParts parts = new TestParts();
     private final Ticks clock = new Ticks();
@@ -82,7 +82,7 @@ class MemberWatchTest {
     void aDrainIsDoneWhenNoAllocationAndNoKeptCopyIsLeft() {
         assertThat(look()).isEmpty();
         state.put(PIN.withAllocations(List.of(A)));
-        kept.add(new CopyState(PIN.cid(), -1, null, "", "waits for proof", Instant.EPOCH));
+        kept.add(new CopyRecord(PIN.cid(), -1, null, "", "waits for proof", Instant.EPOCH));
         assertThat(look()).isEmpty();
         kept.clear();
         assertThat(look()).containsExactly("done " + B);

@@ -33,7 +33,7 @@ import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
 import io.holdfast.spi.copy.ConnectorGuard;
 import io.holdfast.spi.copy.CopyKeeper;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.copy.GuardedConnector;
 import io.holdfast.spi.copy.KeeperStatus;
 import io.holdfast.spi.event.Event;
@@ -128,7 +128,7 @@ public final class Keeper implements CopyKeeper, RpcEndpoint, EventListener, Met
     }
 
     private void serveOperators(Scrubber scrubber, ForcedReleases forced) {
-        rpc.serve(KeeperMethods.STATES, cids -> completedFuture(reports.states(cids)));
+        rpc.serve(KeeperMethods.STATES, cids -> completedFuture(reports.records(cids)));
         rpc.serve(KeeperMethods.DAMAGED, page -> completedFuture(reports.damaged(page)));
         rpc.serve(KeeperMethods.KEPT, page -> completedFuture(reports.kept(page)));
         rpc.serve(KeeperMethods.STATUS, none -> completedFuture(reports.status()));
@@ -201,18 +201,18 @@ public final class Keeper implements CopyKeeper, RpcEndpoint, EventListener, Met
     }
 
     @Override
-    public CompletionStage<List<CopyState>> states(PeerId peer, List<Cid> cids) {
+    public CompletionStage<List<CopyRecord>> records(PeerId peer, List<Cid> cids) {
         return rpc.call(peer, KeeperMethods.STATES, cids, SHORT_CALL,
-                () -> completedFuture(cids.stream().map(CopyState::unknown).toList()));
+                () -> completedFuture(cids.stream().map(CopyRecord::unknown).toList()));
     }
 
     @Override
-    public CompletionStage<List<CopyState>> damaged(PeerId peer, @Nullable Cid after, int max) {
+    public CompletionStage<List<CopyRecord>> damaged(PeerId peer, @Nullable Cid after, int max) {
         return rpc.call(peer, KeeperMethods.DAMAGED, new KeeperMethods.Page(after, max), SHORT_CALL, () -> completedFuture(List.of()));
     }
 
     @Override
-    public CompletionStage<List<CopyState>> kept(PeerId peer, @Nullable Cid after, int max) {
+    public CompletionStage<List<CopyRecord>> kept(PeerId peer, @Nullable Cid after, int max) {
         return rpc.call(peer, KeeperMethods.KEPT, new KeeperMethods.Page(after, max), SHORT_CALL, () -> completedFuture(List.of()));
     }
 
@@ -222,7 +222,7 @@ public final class Keeper implements CopyKeeper, RpcEndpoint, EventListener, Met
     }
 
     @Override
-    public CompletionStage<CopyState> verify(PeerId peer, Cid cid) {
+    public CompletionStage<CopyRecord> verify(PeerId peer, Cid cid) {
         return rpc.call(peer, KeeperMethods.VERIFY, cid, KeeperRpc.LONG_CALL);
     }
 
@@ -248,7 +248,7 @@ public final class Keeper implements CopyKeeper, RpcEndpoint, EventListener, Met
     }
 
     @Override
-    public CompletionStage<Boolean> protectHere(IpfsConnector daemon, Pin pin, long add) {
+    public CompletionStage<Boolean> protectLocally(IpfsConnector daemon, Pin pin, long add) {
         return loop.call(() -> adds.protect(GuardedConnector.unguarded(daemon), pin, add)).thenApply(isProtected -> {
             if (GuardedConnector.isRetired(daemon)) {
                 loop.run(() -> adds.settle(pin.cid(), add, 0));
@@ -270,7 +270,7 @@ public final class Keeper implements CopyKeeper, RpcEndpoint, EventListener, Met
     }
 
     @Override
-    public CompletionStage<String> handOver() {
+    public CompletionStage<String> checkHandOver() {
         return context.peer().ipfs().call(daemon -> loop.call(() -> completedFuture(handOver.advance(daemon))));
     }
 

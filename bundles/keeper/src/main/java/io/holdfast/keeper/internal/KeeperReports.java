@@ -8,7 +8,7 @@ import io.holdfast.keeper.internal.store.ScrubPass;
 import io.holdfast.keeper.internal.verify.Scrubber;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.copy.KeeperStatus;
 import io.holdfast.spi.metric.MetricSink;
 import io.holdfast.spi.state.State;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class KeeperReports {
 
-    private static final int MAX_STATES = 1000;
+    private static final int MAX_RECORDS = 1000;
 
     private final KeeperContext context;
     private final Scrubber scrubber;
@@ -32,23 +32,23 @@ final class KeeperReports {
         this.handOver = handOver;
     }
 
-    List<CopyState> states(List<Cid> cids) {
-        if (cids.size() > MAX_STATES) {
-            throw new ClusterException.Invalid("found " + cids.size() + " CIDs, expected at most " + MAX_STATES);
+    List<CopyRecord> records(List<Cid> cids) {
+        if (cids.size() > MAX_RECORDS) {
+            throw new ClusterException.Invalid("found " + cids.size() + " CIDs, expected at most " + MAX_RECORDS);
         }
         return cids.stream().map(context.store()::state).toList();
     }
 
-    List<CopyState> damaged(KeeperMethods.Page page) {
-        return states(context.store().damaged().after(page.after(), size(page)).stream().map(CopyTable.Row::cid).toList());
+    List<CopyRecord> damaged(KeeperMethods.Page page) {
+        return records(context.store().damaged().after(page.after(), size(page)).stream().map(CopyTable.Row::cid).toList());
     }
 
-    List<CopyState> kept(KeeperMethods.Page page) {
-        return states(context.store().kept().after(page.after(), size(page)).stream().map(CopyTable.Row::cid).toList());
+    List<CopyRecord> kept(KeeperMethods.Page page) {
+        return records(context.store().kept().after(page.after(), size(page)).stream().map(CopyTable.Row::cid).toList());
     }
 
     private static int size(KeeperMethods.Page page) {
-        return Math.max(1, Math.min(MAX_STATES, page.max()));
+        return Math.max(1, Math.min(MAX_RECORDS, page.max()));
     }
 
     KeeperStatus status() {

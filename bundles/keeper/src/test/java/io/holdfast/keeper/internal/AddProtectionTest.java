@@ -77,7 +77,7 @@ class AddProtectionTest {
     void anAddThatOutlastsASwitchOfConnectorsFails() {
         holder.put(X);
         ((GuardedConnector) holder.guarded).retire();
-        assertThatThrownBy(holder.keeper.protectHere(holder.guarded, pin(X), 1).toCompletableFuture()::join)
+        assertThatThrownBy(holder.keeper.protectLocally(holder.guarded, pin(X), 1).toCompletableFuture()::join)
                 .hasMessageContaining("switched during the add");
     }
 

@@ -245,8 +245,8 @@ class ReleaseTest {
     }
 
     private String handOver(TestCluster.TestPeer peer) {
-        peer.keeper.handOver().toCompletableFuture().join();
+        peer.keeper.checkHandOver().toCompletableFuture().join();
         cluster.pass(A_WHILE);
-        return peer.keeper.handOver().toCompletableFuture().join();
+        return peer.keeper.checkHandOver().toCompletableFuture().join();
     }
 }

@@ -27,7 +27,7 @@ class RemovedPinsTest {
 
     @BeforeEach
     void pinX() {
-        commit(new ClaimChange.Begin());
+        commit(new ClaimChange.Enable());
         commit(new ClaimChange.Put(pin("x", a)));
         a.hold("x");
     }
@@ -76,8 +76,8 @@ class RemovedPinsTest {
             commit(new ClaimChange.Put(new Pin(cid(shard), root.options(), PinType.SHARD, List.of(b.id), -1, null, Times.ZERO)));
         }
         commit(new ClaimChange.Put(new Pin(cid("dag"), root.options(), PinType.CLUSTER_DAG, List.of(b.id), 0, root.cid(), Times.ZERO)));
-        commit(new ClaimChange.Link(ShardSet.of(root).orElseThrow(), List.of(cid("first"), cid("second"))));
-        commit(new ClaimChange.Complete(root));
+        commit(new ClaimChange.LinkParts(ShardSet.of(root).orElseThrow(), List.of(cid("first"), cid("second"))));
+        commit(new ClaimChange.CompleteUpload(root));
         b.hold("first");
         replace("x", "root");
         assertThat(a.record("x").keptFor()).contains("shard " + cid("second"));

@@ -15,7 +15,7 @@ import io.holdfast.model.TrackerStatus;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.consensus.PinsetWriter;
 import io.holdfast.spi.copy.CopyKeeper;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.copy.GuardedConnector;
 import io.holdfast.spi.event.Event;
 import io.holdfast.spi.ipfs.IpfsConnector;
@@ -173,8 +173,8 @@ final class TestCluster implements AutoCloseable {
             guarded.unpin(cid(text)).join();
         }
 
-        CopyState record(String text) {
-            return keeper.states(id, List.of(cid(text))).toCompletableFuture().join().get(0);
+        CopyRecord record(String text) {
+            return keeper.records(id, List.of(cid(text))).toCompletableFuture().join().get(0);
         }
 
         private CompletionStage<PinInfo> status(Cid cid) {

@@ -90,7 +90,7 @@ final class StateMigration {
                 cursor = null;
                 records = new RecordCopy(CHUNK);
                 to.clear();
-                takesRecords = Claims.areKept(to);
+                takesRecords = Claims.areSupported(to);
             }
             List<PinChange> pins = everything ? List.of() : nextPins();
             everything = pins.isEmpty();

@@ -9,19 +9,19 @@ import org.jspecify.annotations.NullMarked;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Counts the copies that the members really hold. Whatever says whether a pin is safe asks this service. Thread-safe; never blocks.
- * Failures are {@link io.holdfast.model.ClusterException}s. A member that does not answer is no failure: its copies do not count.
+ * Counts the copies that the members really hold. Every report on the safety of a pin comes from this service. Thread-safe; never blocks.
+ * Failures are {@link io.holdfast.model.ClusterException}s. If a member does not answer, its copies do not count.
  */
 @NullMarked
 @ProviderType
 public interface Census {
-    /** The latest totals. Begins a new count if pins or members have changed, and waits a moment for it. Empty until a count has ended. */
+    /** The latest totals; empty until a count has ended. If pins or members have changed, starts a new count and waits briefly for it. */
     CompletionStage<Optional<CopyCount>> count();
 
     /** Asks the members about one pin. Empty if the CID is not in the pinset. */
     CompletionStage<Optional<PinReport>> report(Cid cid);
 
-    /** Finds at most so many pins. The page may end early, even empty. Cancelling the result ends the search. */
+    /** Finds up to {@code limit} pins. The page may end early, even empty. Cancelling the result ends the search. */
     CompletionStage<ReportPage> search(CopyQuery query, int limit);
 
     /** All pins that match, ordered by CID. It waits for a current count first. */

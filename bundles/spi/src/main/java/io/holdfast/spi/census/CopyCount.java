@@ -15,27 +15,27 @@ import org.jspecify.annotations.Nullable;
  * @param isCurrent  false if pins or members have changed since then, or may have
  * @param bySafety   the number of pins with each value
  * @param everywhere the pins that every member should hold
- * @param moving     the pins that are on their way to another peer
+ * @param moving     the pins that are moving to another peer
  * @param shortages  the most urgent first. A pin counts once for each of its reasons
  */
 @NullMarked
 public record CopyCount(Instant at, boolean isCurrent, Map<Safety, Long> bySafety, long everywhere, long moving, List<Shortage> shortages,
-        Map<PeerId, Share> shares) {
+        Map<PeerId, PeerTotals> byPeer) {
     /**
      * How many pins lack a copy for one reason.
      *
-     * @param peer the peer that is in trouble; null if the reason is counted for all peers together
+     * @param peer the peer that lacks the copies; null if the reason is counted for all peers together
      */
     public record Shortage(CopyStatus reason, @Nullable PeerId peer, long pins) {}
 
     /**
      * The pins of one peer.
      *
-     * @param allocated the pins that name it
-     * @param immovable those of them that all reachable members are allocated to, so that none can take them over
+     * @param allocated the pins that are allocated to it
+     * @param immovable those that no peer can take over, because they are allocated to all reachable members
      * @param onlyHere  the pins whose only copy it holds
      */
-    public record Share(long allocated, long immovable, long onlyHere) {}
+    public record PeerTotals(long allocated, long immovable, long onlyHere) {}
 
     /** The number of pins with one of these values. */
     public long pins(Set<Safety> safety) {

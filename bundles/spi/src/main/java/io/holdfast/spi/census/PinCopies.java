@@ -18,23 +18,23 @@ import org.jspecify.annotations.Nullable;
  * @param shard  the worst shard of a root that is not safe; otherwise null
  */
 @NullMarked
-public record PinCopies(Pin pin, Safety safety, int wanted, List<Copy> copies, @Nullable Cid shard) {
+public record PinCopies(Pin pin, Safety safety, int wanted, List<MemberCopy> copies, @Nullable Cid shard) {
     /** The members whose copies count. */
     public List<PeerId> holders() {
         return copies.stream().filter(copy -> copy.status().isWhole()).map(copy -> Objects.requireNonNull(copy.peer())).toList();
     }
 
     /** The copies that it lacks; empty if it is safe. */
-    public List<Copy> shortages() {
+    public List<MemberCopy> shortages() {
         return safety == Safety.SAFE ? List.of() : copies.stream().filter(copy -> !copy.status().isWhole()).toList();
     }
 
     /** The copy of this peer; empty if it neither has one nor should. */
-    public Optional<Copy> on(PeerId peer) {
+    public Optional<MemberCopy> on(PeerId peer) {
         return copies.stream().filter(copy -> peer.equals(copy.peer())).findFirst();
     }
 
-    /** Whether the pin is on its way to one more peer, after which it leaves another. */
+    /** Whether the pin is moving. It then has one extra allocation until the new peer has the content. */
     public static boolean isMoving(Pin pin) {
         return pin.options().metadata() != null && pin.options().metadata().containsKey(Reallocation.MARK);
     }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pin's copies, with what an operator wants to know beside them.
+ * A pin's copies, with its names, size and last verification.
  *
  * @param names      the name of the pin and those of its pinning-service requests. A shard without a copy has the name of its root
  * @param size       in bytes; -1 if it is unknown

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 /** Whether a pin has its copies. The worst comes first. */
 @NullMarked
 public enum Safety {
-    /** No copy is left: each is damaged, has vanished from its daemon, or was on a peer that is no member any more. */
+    /** No copy is left: each is damaged, has vanished from its daemon, or was on a peer that is no longer a member. */
     LOST,
     /** No peer has a copy, and nothing shows that one ever had. */
     NEVER_ARRIVED,

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public sealed interface ClaimChange {
-    /** The form for a log. */
+    /** Encodes this change for a consensus log. */
     default byte[] encode() {
         return ClaimChangeCodec.encode(this);
     }
@@ -47,7 +47,7 @@ public sealed interface ClaimChange {
     /**
      * Changes some options of the CID's own claim, or of its requests' claim if it has no other.
      *
-     * @param move new allocations, which count only if the pin is still where it was seen; null keeps the allocations
+     * @param move new allocations, which apply only if the pin still has the expected ones; null keeps the allocations
      */
     record Patch(Cid cid, PinPatch patch, @Nullable Reallocation move) implements ClaimChange {}
 
@@ -59,23 +59,23 @@ public sealed interface ClaimChange {
     record Restore(Cid cid, @Nullable Pin own) implements ClaimChange {}
 
     /** Records that these parts belong to the set. It changes no pin, so an upload can do it before it pins the root. */
-    record Link(ShardSet set, List<Cid> parts) implements ClaimChange {}
+    record LinkParts(ShardSet set, List<Cid> parts) implements ClaimChange {}
 
     /** As {@link Put}, for the root of an upload whose parts are all linked. Does nothing if its cluster DAG is no longer pinned. */
-    record Complete(Pin root) implements ClaimChange {}
+    record CompleteUpload(Pin root) implements ClaimChange {}
 
     /** Gives a part the factors, expiry and place rule of the roots that need it. */
-    record Follow(Cid part) implements ClaimChange {}
+    record UpdatePart(Cid part) implements ClaimChange {}
 
-    /** Ends a former root's claim on a part. The part goes if no other root needs it. Does nothing if the root has returned. */
-    record Release(ShardSet set, Cid part, Instant at) implements ClaimChange {}
+    /** Ends a former root's claim on a part. The part is unpinned if no other root needs it. Does nothing if the root is back. */
+    record ReleasePart(ShardSet set, Cid part, Instant at) implements ClaimChange {}
 
     /** Ends a {@link ShardTask}, unless the root has changed again since that generation. */
-    record Finish(ShardSet set, long generation) implements ClaimChange {}
+    record FinishTask(ShardSet set, long generation) implements ClaimChange {}
 
-    /** Deletes some of the oldest entries of the trash, if they are older than {@link Trash#KEPT} at this time. */
-    record Trim(Instant at) implements ClaimChange {}
+    /** Deletes some of the oldest entries of the trash, if they are older than {@link Trash#MAX_AGE} at this time. */
+    record TrimTrash(Instant at) implements ClaimChange {}
 
-    /** Records that all members know claims; see {@link Claims#areInUse}. */
-    record Begin() implements ClaimChange {}
+    /** Records that all members support claims; see {@link Claims#areEnabled}. */
+    record Enable() implements ClaimChange {}
 }

@@ -39,19 +39,19 @@ final class ClaimChangeCodec {
     }
 
     private static void writeUpkeep(FieldWriter out, ClaimChange change) {
-        if (change instanceof ClaimChange.Link link) {
+        if (change instanceof ClaimChange.LinkParts link) {
             out.tag('l').set(link.set()).list(link.parts(), out::cid);
-        } else if (change instanceof ClaimChange.Complete complete) {
+        } else if (change instanceof ClaimChange.CompleteUpload complete) {
             out.tag('c').pin(complete.root());
-        } else if (change instanceof ClaimChange.Follow follow) {
+        } else if (change instanceof ClaimChange.UpdatePart follow) {
             out.tag('f').cid(follow.part());
-        } else if (change instanceof ClaimChange.Release release) {
+        } else if (change instanceof ClaimChange.ReleasePart release) {
             out.tag('x').set(release.set()).cid(release.part()).time(release.at());
-        } else if (change instanceof ClaimChange.Finish finish) {
+        } else if (change instanceof ClaimChange.FinishTask finish) {
             out.tag('d').set(finish.set()).number(finish.generation());
-        } else if (change instanceof ClaimChange.Trim trim) {
+        } else if (change instanceof ClaimChange.TrimTrash trim) {
             out.tag('t').time(trim.at());
-        } else if (change instanceof ClaimChange.Begin) {
+        } else if (change instanceof ClaimChange.Enable) {
             out.tag('b');
         } else {
             throw new IllegalStateException("no encoding for " + change.getClass());
@@ -69,13 +69,13 @@ final class ClaimChangeCodec {
             case 'q' -> new ClaimChange.Request(request(in), in.time());
             case 'a' -> new ClaimChange.Patch(in.cid(), patch(in), in.optional(ClaimChangeCodec::move));
             case 'r' -> new ClaimChange.Restore(in.cid(), in.unlessAbsent(FieldReader::pin));
-            case 'l' -> new ClaimChange.Link(in.set(), in.list(FieldReader::cid));
-            case 'c' -> new ClaimChange.Complete(in.pin());
-            case 'f' -> new ClaimChange.Follow(in.cid());
-            case 'x' -> new ClaimChange.Release(in.set(), in.cid(), in.time());
-            case 'd' -> new ClaimChange.Finish(in.set(), in.number());
-            case 't' -> new ClaimChange.Trim(in.time());
-            case 'b' -> new ClaimChange.Begin();
+            case 'l' -> new ClaimChange.LinkParts(in.set(), in.list(FieldReader::cid));
+            case 'c' -> new ClaimChange.CompleteUpload(in.pin());
+            case 'f' -> new ClaimChange.UpdatePart(in.cid());
+            case 'x' -> new ClaimChange.ReleasePart(in.set(), in.cid(), in.time());
+            case 'd' -> new ClaimChange.FinishTask(in.set(), in.number());
+            case 't' -> new ClaimChange.TrimTrash(in.time());
+            case 'b' -> new ClaimChange.Enable();
             default ->
                 throw new IllegalArgumentException("found a change of claims of kind " + kind + ", which this version does not know");
         };

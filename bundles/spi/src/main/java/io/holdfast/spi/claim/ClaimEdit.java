@@ -71,20 +71,20 @@ public final class ClaimEdit implements AutoCloseable {
     }
 
     private void applyUpkeep(ClaimChange change, long position) {
-        if (change instanceof ClaimChange.Link link) {
+        if (change instanceof ClaimChange.LinkParts link) {
             links.link(link.set(), link.parts(), position);
-        } else if (change instanceof ClaimChange.Complete complete) {
+        } else if (change instanceof ClaimChange.CompleteUpload complete) {
             complete(complete.root());
-        } else if (change instanceof ClaimChange.Follow follow) {
+        } else if (change instanceof ClaimChange.UpdatePart follow) {
             pins.apply(follow.part()).ifPresent(this::follow);
-        } else if (change instanceof ClaimChange.Release release) {
+        } else if (change instanceof ClaimChange.ReleasePart release) {
             release(release.set(), release.part(), release.at());
-        } else if (change instanceof ClaimChange.Finish finish) {
+        } else if (change instanceof ClaimChange.FinishTask finish) {
             links.finish(finish.set(), finish.generation());
-        } else if (change instanceof ClaimChange.Trim trim) {
+        } else if (change instanceof ClaimChange.TrimTrash trim) {
             trash.trim(trim.at());
-        } else if (change instanceof ClaimChange.Begin && records.isKept()) {
-            records.put(ClaimKeys.IN_USE, RecordView.NOTHING);
+        } else if (change instanceof ClaimChange.Enable && records.isSupported()) {
+            records.put(ClaimKeys.ENABLED, RecordView.NOTHING);
         }
     }
 
@@ -97,19 +97,19 @@ public final class ClaimEdit implements AutoCloseable {
         return PinEdits.isPart(pin) ? links.demand(pin.cid()) : Optional.empty();
     }
 
-    private Pin underItsRoots(Pin pin) {
+    private Pin withRootTerms(Pin pin) {
         return demand(pin).map(terms -> terms.applyTo(pin)).orElse(pin);
     }
 
     private void put(Pin pin) {
         Pin before = pins.apply(pin.cid()).orElse(null);
         if (before == null) {
-            ledger.create(underItsRoots(pin));
+            ledger.create(withRootTerms(pin));
         } else if (before.type() == pin.type()) {
             // the proposer refuses a direct pin of recursive content, but it may not have seen the recursive pin yet
             boolean isShallower = before.type() == PinType.DATA && before.maxDepth() < 0 && pin.maxDepth() == 0;
             Claims old = claims.load(before);
-            ledger.update(before, old, new Claims(underItsRoots(isShallower ? PinEdits.recursive(pin) : pin), old.requested()));
+            ledger.update(before, old, new Claims(withRootTerms(isShallower ? PinEdits.recursive(pin) : pin), old.requested()));
         }
     }
 
@@ -124,7 +124,7 @@ public final class ClaimEdit implements AutoCloseable {
     private void expire(Cid cid, Instant at) {
         Pin pin = pins.apply(cid).orElse(null);
         Claims old = pin == null ? null : claims.loadRecorded(pin);
-        // a record that no longer explains the pin must leave the index of expiries too
+        // a record that no longer matches the pin must leave the index of expiries too
         claims.delete(cid);
         if (pin == null || old == null || follow(pin)) {
             return;
@@ -142,7 +142,7 @@ public final class ClaimEdit implements AutoCloseable {
         if (patch.overfills(claim)) {
             return;
         }
-        Pin patched = underItsRoots(patch.applyTo(claim));
+        Pin patched = withRootTerms(patch.applyTo(claim));
         if (move != null && !patched.everywhere() && patched.type() != PinType.META) {
             patched = move.of(patched).orElse(patched);
         }
@@ -156,7 +156,7 @@ public final class ClaimEdit implements AutoCloseable {
             if (own == null || (PinEdits.isPart(own) && demand(own).isEmpty())) {
                 return;
             }
-            ledger.create(underItsRoots(own));
+            ledger.create(withRootTerms(own));
         } else if (own != null && !PinEdits.isPart(own)) {
             Claims old = claims.load(present);
             if (old.own() == null) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * <table>
  * <caption>keys</caption>
- * <tr><td>{@code 'c' 'v'}</td><td>nothing: all members know claims</td></tr>
+ * <tr><td>{@code 'c' 'v'}</td><td>nothing: all members support claims</td></tr>
  * <tr><td>{@code 'c' 'k' CID}</td><td>the {@link Claims} of a pin that has several</td></tr>
  * <tr><td>{@code 'c' 'e' second 8 · CID}</td><td>nothing: the own claim in that record expires then</td></tr>
  * <tr><td>{@code 'c' 's' set}</td><td>flags: 1 = all parts are linked, 2 = uploaded to this cluster</td></tr>
@@ -29,7 +29,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class ClaimKeys {
-    static final byte[] IN_USE = {'c', 'v'};
+    static final byte[] ENABLED = {'c', 'v'};
     static final byte[] EXPIRIES = {'c', 'e'};
     static final byte[] TASKS = {'c', 'w'};
     private static final byte[] REMOVALS = {'t', 'c'};

@@ -13,14 +13,14 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes the claims of pins. Only a pin with several claims has a record. The others are explained by the pin itself and its
- * requests, and so are the pins of older versions.
+ * Reads and writes the claims of pins. Only a pin with several claims has a record. The claims of other pins, and of the pins of
+ * older versions, are derived from the pin and its requests.
  */
 @NullMarked
 final class ClaimRecords {
     private final RecordView records;
     private final PinRequests requests;
-    /** Null until the first look. Most clusters have no requests, and then need no lookup for each CID. */
+    /** Null until the first lookup. Most clusters have no requests, and then need no lookup for each CID. */
     private @Nullable Boolean mayHaveRequests;
 
     ClaimRecords(RecordView records) {
@@ -60,18 +60,18 @@ final class ClaimRecords {
         if (PinEdits.metadata(pin).containsKey(RequestChange.MARK)) {
             return new Claims(null, pin);
         }
-        Claims recorded = explaining(pin);
+        Claims recorded = matchingRecord(pin);
         return recorded != null ? recorded : new Claims(pin, derived(request, pin));
     }
 
     /** As {@link #load}, but it also finds an own claim whose last request was removed by an older kind of change. */
     Claims loadRecorded(Pin pin) {
-        Claims recorded = hasRequests(pin.cid()) ? null : explaining(pin);
+        Claims recorded = hasRequests(pin.cid()) ? null : matchingRecord(pin);
         return recorded == null ? load(pin) : new Claims(recorded.own(), null);
     }
 
     /** The CID's record, unless an older kind of change has replaced the pin since. */
-    private @Nullable Claims explaining(Pin pin) {
+    private @Nullable Claims matchingRecord(Pin pin) {
         Claims recorded = recorded(pin.cid());
         if (recorded == null || recorded.own() == null
                 || !PinEdits.isSame(PinEdits.unplaced(recorded.strongest()), PinEdits.unplaced(pin))) {

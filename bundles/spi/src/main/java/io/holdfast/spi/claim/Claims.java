@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The claims on one CID, each as the pin that it would make alone. At least one is present.
+ * The claims on one CID, each in the form of the pin that would result from it alone. At least one is present.
  *
  * @param own       the pin that a client set through the REST API, the proxy, an add or an import
  * @param requested the pin that the CID's pin requests share
@@ -35,14 +35,14 @@ public record Claims(@Nullable Pin own, @Nullable Pin requested) {
                 .map(key -> ClaimKeys.cid(key, offset + Long.BYTES)).toList();
     }
 
-    /** Whether a {@link ClaimChange.Begin} was applied. It shows that all members know claims, also those that are away. */
-    public static boolean areInUse(State state) {
-        return RecordView.read(state, records -> records.get(ClaimKeys.IN_USE) != null);
+    /** Whether a {@link ClaimChange.Enable} was applied. It shows that all members support claims, even absent ones. */
+    public static boolean areEnabled(State state) {
+        return RecordView.read(state, records -> records.get(ClaimKeys.ENABLED) != null);
     }
 
-    /** Whether this State can keep claims and a trash. */
-    public static boolean areKept(State state) {
-        return RecordView.read(state, RecordView::isKept);
+    /** Whether this State can store claims and a trash. */
+    public static boolean areSupported(State state) {
+        return RecordView.read(state, RecordView::isSupported);
     }
 
     /** Whether this record is a claim or part of the trash. A pinset stays valid without these: each pin is then its only claim. */

@@ -59,7 +59,7 @@ final class RecordView implements Snapshot {
     }
 
     /** Whether the State keeps records. */
-    boolean isKept() {
+    boolean isSupported() {
         return stored() != null;
     }
 

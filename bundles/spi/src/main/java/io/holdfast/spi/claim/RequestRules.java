@@ -47,7 +47,7 @@ final class RequestRules {
 
     /** @throws ClusterException.NotReady if the State keeps no requests */
     void apply(RequestChange change, Instant at) {
-        if (!records.isKept()) {
+        if (!records.isSupported()) {
             throw new ClusterException.NotReady("the state that serves keeps no pin requests", Duration.ofSeconds(1));
         }
         PinRequest old = change.removed() == null ? null : claims.requests().get(change.removed()).orElse(null);

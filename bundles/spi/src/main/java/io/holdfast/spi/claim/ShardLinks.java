@@ -62,7 +62,7 @@ final class ShardLinks {
     }
 
     private void open(ShardSet set, long position, @Nullable Cid replacedBy) {
-        if (records.isKept()) {
+        if (records.isSupported()) {
             records.put(ClaimKeys.task(set), new ShardTask(set, position, replacedBy).encode());
         }
     }
@@ -72,7 +72,7 @@ final class ShardLinks {
         if (isInUse(set) && !has(records, set, LINKED) && ShardTask.find(records, set).isEmpty()) {
             open(set, position, null);
         }
-        if (records.isKept()) {
+        if (records.isSupported()) {
             byte[] value = new FieldWriter().set(set).toBytes();
             for (Cid part : parts) {
                 records.put(ClaimKeys.join(ClaimKeys.parts(set), part), RecordView.NOTHING);

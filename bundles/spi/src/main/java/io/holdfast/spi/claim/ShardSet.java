@@ -41,7 +41,7 @@ public record ShardSet(Cid root, Cid dag) {
         return RecordView.read(state, records -> ShardLinks.has(records, this, ShardLinks.UPLOADED));
     }
 
-    /** Whether its {@link #parts} and {@link #removedParts} together are all its parts. */
+    /** Whether the trash has all its released links, so that {@link #parts} and {@link #removedParts} together list every part. */
     public boolean isInTrash(State state) {
         return RecordView.read(state, records -> records.get(ClaimKeys.removedSet(this)) != null);
     }
@@ -51,7 +51,7 @@ public record ShardSet(Cid root, Cid dag) {
         return RecordView.read(state, records -> records.get(ClaimKeys.set(part, this)) != null);
     }
 
-    /** The next linked parts. Only an empty list is the end. @param after the last part of the previous call; null for the first */
+    /** The next linked parts; empty after the last one. @param after the last part of the previous call; null for the first */
     public List<Cid> parts(State state, @Nullable Cid after, int max) {
         return RecordView.read(state, records -> records.cids(ClaimKeys.parts(this), after, max));
     }

@@ -8,15 +8,15 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A note that a root has come, changed or gone, and that its parts must follow. It is written with the root's change, so any member can
- * finish the work after a crash.
+ * Records that a root was pinned, changed or removed, and that its parts need an update. It is written together with the root's change,
+ * so any member can finish the work after a crash.
  *
  * @param generation differs after each change of the root
  * @param replacedBy the CID that took the place of a set that is no longer in use; null if none did
  */
 @NullMarked
 public record ShardTask(ShardSet set, long generation, @Nullable Cid replacedBy) {
-    /** The next open tasks. Only an empty list is the end. Blocks for the disk. @param after null for the first call */
+    /** The next open tasks; empty after the last one. Blocks for the disk. @param after null for the first call */
     public static List<ShardTask> list(State state, @Nullable ShardSet after, int max) {
         return RecordView.read(state, records -> records.page(ClaimKeys.TASKS, after == null ? null : ClaimKeys.task(after), max))
                 .stream().map(entry -> decode(entry.value())).toList();

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What a root asks of its parts.
+ * The factors, expiry and place rule that a root requires of its parts.
  *
  * @param place the rule that says which peers may hold a shard; empty allows all
  */

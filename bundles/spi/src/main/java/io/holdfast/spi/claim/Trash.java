@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class Trash {
     /** How long a removed pin can be restored, unless the trash is full earlier. */
-    public static final Duration KEPT = Duration.ofDays(7);
+    public static final Duration MAX_AGE = Duration.ofDays(7);
 
     private Trash() {}
 
@@ -36,7 +36,7 @@ public final class Trash {
         }
     }
 
-    /** The last removal of this CID. The CID may have been pinned again since, and the removal may be older than {@link #KEPT}. */
+    /** The last removal of this CID. The CID may have been pinned again since, and the removal may be older than {@link #MAX_AGE}. */
     public static Optional<RemovedPin> find(State state, Cid cid) {
         return RecordView.read(state, records -> item(records, cid)).map(Item::removed);
     }
@@ -47,7 +47,7 @@ public final class Trash {
     }
 
     /**
-     * The next requests that went with the CID's last removal, oldest first. Only an empty list is the end.
+     * The next requests that were removed with the CID's pin, oldest first; empty after the last one.
      *
      * @param after the last request of the previous call; null for the first
      */
@@ -64,9 +64,9 @@ public final class Trash {
         return PinRequest.decode(in.bytes());
     }
 
-    /** Whether a {@link ClaimChange.Trim} with this time would delete something. */
-    public static boolean hasAged(State state, Instant now) {
-        return RecordView.read(state, records -> TrashWriter.hasAged(records, now));
+    /** Whether a {@link ClaimChange.TrimTrash} with this time would delete something. */
+    public static boolean needsTrim(State state, Instant now) {
+        return RecordView.read(state, records -> TrashWriter.needsTrim(records, now));
     }
 
     private static Optional<Item> item(RecordView records, Cid cid) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Lists and restores the pins that were removed in the last {@link Trash#KEPT}. Never blocks. Every restore is safe to repeat.
+ * Lists and restores the pins that were removed in the last {@link Trash#MAX_AGE}. Never blocks. Every restore is safe to repeat.
  *
  * <p>A restored pin has its former options and pin requests, and a sharded root gets its shards back. If the CID was pinned again
  * meanwhile, the newer options stay and only the missing claims return.
@@ -30,7 +30,7 @@ public interface TrashService {
      */
     CompletionStage<Pin> restore(Cid cid);
 
-    /** Restores the pins that were removed at or after this time, except those whose expiry has passed. It works as the feed is read. */
+    /** Restores the pins that were removed at or after this time, except those whose expiry has passed. Reading the feed does the work. */
     Feed<Restoration> restoreAll(Instant since);
 
     /**

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Adds items to the trash and keeps it within its bounds. Items wait in two queues, and the oldest leave first.
  *
- * <p>Replaced pins have a queue of their own, and never leave it for their age: the keeper holds their blocks by these entries until the
- * replacement has arrived.
+ * <p>Replaced pins have a queue of their own, and never age out. The keeper needs these entries to protect their blocks until the
+ * replacement has its copies.
  */
 @NullMarked
 final class TrashWriter {
@@ -113,14 +113,14 @@ final class TrashWriter {
 
     /** Drops some of the items that are too old at this time. */
     void trim(Instant now) {
-        for (int i = 0; i < MAX_TRIMMED && hasAged(records, now); i++) {
+        for (int i = 0; i < MAX_TRIMMED && needsTrim(records, now); i++) {
             save(PLAIN, dropOldest(PLAIN, head(records, PLAIN)));
         }
     }
 
-    static boolean hasAged(RecordView records, Instant now) {
+    static boolean needsTrim(RecordView records, Instant now) {
         Head head = head(records, PLAIN);
-        return !head.isEmpty() && oldest(records, PLAIN, head).at().isBefore(now.minus(Trash.KEPT));
+        return !head.isEmpty() && oldest(records, PLAIN, head).at().isBefore(now.minus(Trash.MAX_AGE));
     }
 
     private Head dropOldest(int queue, Head head) {

@@ -51,7 +51,7 @@ public interface Cluster {
         return CompletableFuture.completedFuture(HeldUnpins.NONE);
     }
 
-    /** Has this peer do them, and give up its {@link #formerPins}; completes with what was held when they are queued. */
+    /** Queues the held unpins and releases this peer's {@link #formerPins}. Completes with the unpins that were held. */
     default CompletionStage<HeldUnpins> releaseUnpins() {
         return heldUnpins();
     }
@@ -61,8 +61,8 @@ public interface Cluster {
         return List.of();
     }
 
-    /** See {@link io.holdfast.spi.consensus.Consensus#comparison}; empty while no consensus serves. Does not block. */
-    default Optional<PinsetComparison> comparison() {
+    /** See {@link io.holdfast.spi.consensus.Consensus#pinsetComparison}; empty while no consensus serves. Does not block. */
+    default Optional<PinsetComparison> pinsetComparison() {
         return Optional.empty();
     }
 
@@ -102,7 +102,7 @@ public interface Cluster {
     CompletionStage<Pin> unpin(Cid cid);
 
     /**
-     * Unpins a CID whose place another one has taken. Its blocks stay until that one has its copies, and its pin requests still hold it.
+     * Unpins a CID that another CID has replaced. Its blocks stay until the replacement has its copies. Its pin requests still hold it.
      * Completes and fails as {@link #unpin} does.
      */
     default CompletionStage<Pin> unpinReplaced(Cid cid, Cid by) {
@@ -110,16 +110,16 @@ public interface Cluster {
     }
 
     /**
-     * Changes only the options that the patch names, and keeps concurrent changes of the others. Completes with the pin as it is then.
+     * Changes only the options that the patch names, and keeps concurrent changes of the others. Completes with the resulting pin.
      * Fails with {@code NotFound} if there is none.
      *
-     * @param preferred members that are to hold the pin, in the place of others if need be; may be empty
+     * @param preferred members that should hold the pin; they replace other holders if necessary; may be empty
      */
     default CompletionStage<Pin> patch(Cid cid, PinPatch patch, List<PeerId> preferred) {
-        return CompletableFuture.failedFuture(new ClusterException.Refused("this peer cannot change single options"));
+        return CompletableFuture.failedFuture(new ClusterException.Refused("this peer cannot change individual options of a pin"));
     }
 
-    /** The pins that were removed lately; empty if this peer has no trash. */
+    /** The recently removed pins; empty if this peer has no trash. */
     default Optional<TrashService> trash() {
         return Optional.empty();
     }

@@ -49,16 +49,16 @@ public interface Consensus extends Peered {
      * Whether {@link #claim} may be called: every member can apply such changes. Otherwise the node uses {@link #pin}, {@link #unpin} and
      * {@link #request}, and has no claims and no trash. Must not block. By default false.
      */
-    default boolean keepsClaims() {
+    default boolean supportsClaims() {
         return false;
     }
 
     /**
-     * Has every member pass this change to its {@link PinsetWriter}. Completes as {@link #pin} does, also if it changed nothing: the State
-     * tells which. By default {@code Refused}.
+     * Has every member pass this change to its {@link PinsetWriter}. Completes as {@link #pin} does, even if the change had no effect.
+     * Read the State to find out. By default {@code Refused}.
      */
     default CompletionStage<Void> claim(ClaimChange change) {
-        return CompletableFuture.failedFuture(new ClusterException.Refused("this consensus keeps no claims"));
+        return CompletableFuture.failedFuture(new ClusterException.Refused("this consensus does not support claims"));
     }
 
     /**
@@ -111,13 +111,13 @@ public interface Consensus extends Peered {
     }
 
     /** The last comparison of this peer's pinset with the other members'; empty before the first, and by default. Must not block. */
-    default Optional<PinsetComparison> comparison() {
+    default Optional<PinsetComparison> pinsetComparison() {
         return Optional.empty();
     }
 
     /**
-     * Replaces this peer's pinset with that member's, and keeps the old one as {@link #formerPins}. For a cluster in which no majority
-     * tells which pinset is right. By default: {@code Refused}.
+     * Replaces this peer's pinset with that member's, and keeps the old one as {@link #formerPins}. Use it if no pinset has a
+     * majority. By default: {@code Refused}.
      */
     default CompletionStage<Void> refetch(PeerId source) {
         return CompletableFuture.failedFuture(new ClusterException.Refused("this consensus cannot fetch the pinset again"));
@@ -128,7 +128,7 @@ public interface Consensus extends Peered {
         return List.of();
     }
 
-    /** Durably gives up the {@link #formerPins}: {@link #reasonToKeep} no longer protects them. Safe to repeat. */
+    /** Durably releases the {@link #formerPins}: {@link #reasonToKeep} no longer protects them. Safe to repeat. */
     default CompletionStage<Void> releaseFormerPins() {
         return CompletableFuture.completedFuture(null);
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record FormerPins(long count, Instant since, Path file) {
-    /** What an operator has to know, and do. */
+    /** Tells the operator what has happened, and what to do. */
     @Override
     public String toString() {
         return count + " pins of this peer's former pinset are missing from the pinset that it has fetched, or are allocated elsewhere."

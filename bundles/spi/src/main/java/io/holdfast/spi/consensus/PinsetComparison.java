@@ -16,11 +16,11 @@ public record PinsetComparison(Result result, Instant at, String detail) {
     public enum Result {
         /** A majority of the members, including this peer, has the same pinset. */
         AGREES,
-        /** This peer's pinset is taken to be wrong: the peer does not serve it, and unpins nothing. */
+        /** This peer's pinset is considered wrong. The peer does not serve it, and unpins nothing. */
         DIFFERS,
-        /** Pinsets differ, and none is known to have a majority. Blocks nothing. */
+        /** Pinsets differ, and none is known to have a majority. The peer keeps working. */
         NO_MAJORITY,
-        /** Too few members could be compared. Blocks nothing. */
+        /** Too few members could be compared. The peer keeps working. */
         COULD_NOT_COMPARE;
 
         /** The name that clients see: {@code no_majority}. */

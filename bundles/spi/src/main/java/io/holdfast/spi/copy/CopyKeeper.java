@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Protects the copies on a peer's IPFS daemon: it gives one up only against proof of others, verifies them, and has damaged ones repaired.
- * Hold it through a {@link io.holdfast.spi.part.Part}. Thread-safe; never blocks.
+ * Protects the copies on a peer's IPFS daemon. It releases a copy only after other peers have confirmed theirs. It also verifies copies,
+ * and starts the repair of damaged ones. Hold it through a {@link io.holdfast.spi.part.Part}. Thread-safe; never blocks.
  *
  * <p>Most calls name the member to ask, which may be this peer. Failures are {@link io.holdfast.model.ClusterException}s:
  * {@code NotReady} or {@code Indeterminate} if the member does not answer. A member of an older version has no keeper. It has no records
@@ -27,13 +27,13 @@ public interface CopyKeeper {
     Duration PROTECTION = Duration.ofMinutes(10);
 
     /** The records of these CIDs, in their order. At most 1,000 CIDs. */
-    CompletionStage<List<CopyState>> states(PeerId peer, List<Cid> cids);
+    CompletionStage<List<CopyRecord>> records(PeerId peer, List<Cid> cids);
 
-    /** Up to {@code max} damaged copies, ordered by CID, after this one (null: from the first). An empty list is the end. */
-    CompletionStage<List<CopyState>> damaged(PeerId peer, @Nullable Cid after, int max);
+    /** Up to {@code max} damaged copies, ordered by CID, after this one (null: from the first). Empty after the last one. */
+    CompletionStage<List<CopyRecord>> damaged(PeerId peer, @Nullable Cid after, int max);
 
     /** As {@link #damaged}, for the copies that the peer keeps although the pinset no longer asks for them. */
-    CompletionStage<List<CopyState>> kept(PeerId peer, @Nullable Cid after, int max);
+    CompletionStage<List<CopyRecord>> kept(PeerId peer, @Nullable Cid after, int max);
 
     /** The number of damaged and kept copies, and the progress of the scrub. */
     CompletionStage<KeeperStatus> status(PeerId peer);
@@ -43,20 +43,20 @@ public interface CopyKeeper {
      * record; nothing is recorded if the peer has no copy. For a sharded root, it verifies the parts on this peer and
      * returns their sum. Fails with {@code NotFound} if the CID is not in the pinset.
      */
-    CompletionStage<CopyState> verify(PeerId peer, Cid cid);
+    CompletionStage<CopyRecord> verify(PeerId peer, Cid cid);
 
     /** Begins to verify all copies of the peer now, at full speed. Does nothing while such a pass runs. */
     CompletionStage<Void> startScrub(PeerId peer);
 
     /**
-     * Gives up kept copies without proof. This can destroy the last copy.
+     * Releases kept copies without proof of other copies. This can destroy the last copy.
      *
      * @param cid null for all kept copies
      * @return the number of copies
      */
     CompletionStage<Long> forceRelease(PeerId peer, @Nullable Cid cid);
 
-    /** Gives up the copies that only the trash's retention time keeps. Completes with their number. */
+    /** Releases the copies that are kept only for the retention time of the trash. Completes with their number. */
     CompletionStage<Long> purge(PeerId peer);
 
     /**
@@ -68,8 +68,8 @@ public interface CopyKeeper {
      */
     CompletionStage<Boolean> protect(PeerId peer, Pin pin, long add);
 
-    /** As {@link #protect}, on the connector of this peer that has got the blocks. The caller holds it, so a swap waits for the add. */
-    CompletionStage<Boolean> protectHere(IpfsConnector daemon, Pin pin, long add);
+    /** As {@link #protect}, on the connector of this peer that received the blocks. The caller holds it, so a swap waits for the add. */
+    CompletionStage<Boolean> protectLocally(IpfsConnector daemon, Pin pin, long add);
 
     /**
      * Ends the protection of an add whose commit has a known outcome. From then on the pinset decides.
@@ -78,15 +78,15 @@ public interface CopyKeeper {
      */
     CompletionStage<Void> settle(PeerId peer, Cid cid, long add, long position);
 
-    /** Says whether this peer is leaving the cluster. A leaving peer protects no add, and its copies are no proof for others. */
+    /** Sets whether this peer is leaving the cluster. A leaving peer protects no add, and confirms no copy to other peers. */
     void setLeaving(boolean isLeaving);
 
     /**
-     * Tells whether other members have confirmed all that this leaving peer holds. The first call begins the check.
+     * Checks whether other members have confirmed their copies of all pins on this leaving peer. The first call starts the check.
      *
      * @return why it must stay for now; empty if it may leave
      */
-    CompletionStage<String> handOver();
+    CompletionStage<String> checkHandOver();
 
     /** The rules for this peer's own daemon. Only {@link GuardedConnector} calls them. */
     ConnectorGuard guard();

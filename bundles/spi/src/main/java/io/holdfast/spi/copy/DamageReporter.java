@@ -59,15 +59,15 @@ public final class DamageReporter {
         }
     }
 
-    /** A peer lacks most blocks of sharded content, so a miss there is no evidence. */
-    private CompletionStage<CopyState> verify(Cid cid) {
+    /** A peer lacks most blocks of sharded content, so a missing block does not indicate damage. */
+    private CompletionStage<CopyRecord> verify(Cid cid) {
         return state.call(s -> CompletableFuture.completedFuture(s.get(cid).filter(pin -> pin.type() == PinType.META).isPresent()))
                 .exceptionally(e -> false)
-                .thenCompose(isSharded -> isSharded ? CompletableFuture.completedFuture(CopyState.unknown(cid)) : verifyCopy(cid));
+                .thenCompose(isSharded -> isSharded ? CompletableFuture.completedFuture(CopyRecord.unknown(cid)) : verifyCopy(cid));
     }
 
-    private CompletionStage<CopyState> verifyCopy(Cid cid) {
-        return keeper.call(k -> k.states(self, List.of(cid))).thenCompose(known -> known.get(0).damage().isEmpty()
+    private CompletionStage<CopyRecord> verifyCopy(Cid cid) {
+        return keeper.call(k -> k.records(self, List.of(cid))).thenCompose(known -> known.get(0).damage().isEmpty()
                 ? keeper.call(k -> k.verify(self, cid))
                 : CompletableFuture.completedFuture(known.get(0)));
     }

@@ -60,7 +60,7 @@ public final class GuardedConnector implements IpfsConnector, MetricSource {
         this.oldStores = oldStores;
     }
 
-    /** Tells that a swap no longer waits for the calls inside this connector. Only the node's part calls it. */
+    /** Records that a swap no longer waits for the calls inside this connector. Only the node's part calls it. */
     public void retire() {
         isRetired = true;
     }
@@ -75,7 +75,7 @@ public final class GuardedConnector implements IpfsConnector, MetricSource {
         return connector instanceof GuardedConnector guarded && guarded.oldStores.get().isPresent();
     }
 
-    /** The connector behind the guard, or this very one if it has no guard. Its {@code unpin} can destroy the last copy. */
+    /** The connector behind the guard, or the argument itself if it has no guard. Its {@code unpin} can destroy the last copy. */
     public static IpfsConnector unguarded(IpfsConnector connector) {
         return connector instanceof GuardedConnector guarded ? guarded.daemon : connector;
     }

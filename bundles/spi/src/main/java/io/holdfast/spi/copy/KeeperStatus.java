@@ -20,7 +20,7 @@ public record KeeperStatus(long damaged, long kept, String leaving, Scrub scrub)
      * @param begun      when the pass began; null before the first one
      * @param ended      when it ended; null while it runs
      * @param isOnDemand whether an operator asked for it; it then runs at full speed
-     * @param visited    the pins of the pinset that it has passed, including those of other peers
+     * @param visited    the pins that it has visited, including those of other peers
      * @param total      the size of the pinset
      * @param bytes      the bytes that it has read
      * @param damaged    the damaged or missing copies that it has found

@@ -40,7 +40,7 @@ public final class MemberKeepers {
     /** One page of a member's records, such as {@link CopyKeeper#kept}. */
     @FunctionalInterface
     public interface Listing {
-        CompletionStage<List<CopyState>> page(CopyKeeper keeper, PeerId peer, @Nullable Cid after, int max);
+        CompletionStage<List<CopyRecord>> page(CopyKeeper keeper, PeerId peer, @Nullable Cid after, int max);
     }
 
     public MemberKeepers(Parts parts) {
@@ -61,8 +61,8 @@ public final class MemberKeepers {
         });
     }
 
-    /** Lists the records of one member after the other. A member that fails gives one answer with its error. */
-    public Feed<Answer<CopyState>> list(@Nullable PeerId only, Listing listing) {
+    /** Lists the records of each member in turn. A member that fails gives one answer with its error. */
+    public Feed<Answer<CopyRecord>> list(@Nullable PeerId only, Listing listing) {
         return Feeds.later(members(only).thenApply(peers -> new Records(new ArrayDeque<>(peers), listing)));
     }
 
@@ -81,7 +81,7 @@ public final class MemberKeepers {
                 .handle((value, e) -> new Answer<>(peer, value, e == null ? "" : String.valueOf(ClusterException.of(e).getMessage())));
     }
 
-    private final class Records implements Feed<Answer<CopyState>> {
+    private final class Records implements Feed<Answer<CopyRecord>> {
         private final Queue<PeerId> peers;
         private final Listing listing;
         private @Nullable Cid after;
@@ -92,13 +92,13 @@ public final class MemberKeepers {
         }
 
         @Override
-        public CompletionStage<List<Answer<CopyState>>> next(int max) {
+        public CompletionStage<List<Answer<CopyRecord>>> next(int max) {
             PeerId peer = peers.peek();
             if (peer == null) {
                 return completedFuture(List.of());
             }
             return askOne(peer, (k, same) -> listing.page(k, peer, after, Math.min(max, PAGE))).thenCompose(answer -> {
-                List<CopyState> page = answer.value();
+                List<CopyRecord> page = answer.value();
                 if (page != null && !page.isEmpty()) {
                     after = page.get(page.size() - 1).cid();
                     return completedFuture(page.stream().map(state -> new Answer<>(peer, state, "")).toList());

@@ -37,13 +37,13 @@ public enum EventKind {
     DAMAGE,
     /** This peer's damaged copy of a pin is whole again. */
     REPAIR,
-    /** The comparison of this peer's pinset with the other members' has another {@code result}; {@code detail} explains it. */
+    /** The comparison of this peer's pinset with the other members' has a new {@code result}; {@code detail} explains it. */
     PINSET_COMPARED,
     /** A pin failed on this peer: {@code error}. Retries are left out. Without a CID, it stands for {@code count} more pins. */
     PIN_FAILED,
     /** The drain of a {@code peer} has reached a {@code phase}: {@code begun}, {@code done} or {@code stopped}. */
     DRAIN,
-    /** A {@code peer} is no member any more. */
+    /** A {@code peer} is no longer a member. */
     PEER_REMOVED;
 
     private final String text = name().toLowerCase(Locale.ROOT);

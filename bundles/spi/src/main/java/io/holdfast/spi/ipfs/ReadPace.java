@@ -15,6 +15,6 @@ public interface ReadPace {
     /** No limit. */
     ReadPace UNLIMITED = bytes -> CompletableFuture.completedFuture(null);
 
-    /** Counts one block of this size. The reader waits for the stage before it reads on, and fails if the stage fails. */
+    /** Counts one block of this size. The reader waits for the stage before it continues, and fails if the stage fails. */
     CompletionStage<@Nullable Void> afterBlock(long bytes);
 }

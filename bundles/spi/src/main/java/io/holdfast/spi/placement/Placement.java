@@ -23,8 +23,9 @@ public interface Placement {
     CompletionStage<Void> drain(PeerId peer, boolean isDraining);
 
     /**
-     * Takes this peer out of the cluster. A living peer first hands its pins over, and stays until other members have confirmed all that it
-     * holds. Completes when it is no member; a caller that stops waiting changes nothing. Pins may be short of copies afterwards.
+     * Takes this peer out of the cluster. A running peer first hands its pins over, and stays until other members have confirmed their
+     * copies. Completes when it is no longer a member. The removal continues if the caller stops waiting. Pins may be short of copies
+     * afterwards.
      */
     CompletionStage<Void> leave(PeerId peer);
 

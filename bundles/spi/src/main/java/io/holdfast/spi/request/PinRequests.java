@@ -26,7 +26,7 @@ public final class PinRequests implements AutoCloseable {
         return state.records().map(PinRequests::new);
     }
 
-    /** Those among these records. Closing the result closes the records. */
+    /** The pin requests in these records. Closing the result closes the records. */
     public static PinRequests in(Snapshot records) {
         return new PinRequests(records);
     }

@@ -27,7 +27,7 @@ public final class DamagedStoreException extends IOException {
         return folder;
     }
 
-    /** Moves the folder to {@code <name>.damaged}, in place of an earlier one, and returns that path. The next opening begins empty. */
+    /** Moves the folder to {@code <name>.damaged}, replacing an earlier one, and returns that path. The store then opens empty. */
     public Path setAside() throws IOException {
         Path aside = folder.resolveSibling(folder.getFileName() + ".damaged");
         Folders.delete(aside);

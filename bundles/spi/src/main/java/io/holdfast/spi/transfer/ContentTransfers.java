@@ -44,7 +44,7 @@ public interface ContentTransfers {
     List<Transfer> list();
 
     /**
-     * Gives up an unfinished transfer of {@link #list}. Its source stays as it is, but the node no longer reads it.
+     * Ends an unfinished transfer of {@link #list}. Its source stays as it is, but the node no longer reads it.
      *
      * @return fails with {@code NotFound} if there is none of this name
      */

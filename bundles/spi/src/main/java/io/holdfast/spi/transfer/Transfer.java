@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record Transfer(String name, Phase phase, long visited, long total, long copied, long bytes, long failed, String problem) {
 
-    /** Where a transfer stands. */
+    /** The phase of a transfer. */
     public enum Phase {
         /** The node copies content, or is about to. */
         COPYING,

@@ -9,7 +9,7 @@ import org.osgi.annotation.versioning.ConsumerType;
 @ConsumerType
 public interface TransferListener {
 
-    /** Reports the progress, very often. */
+    /** Reports the progress. Calls are frequent. */
     void progress(Transfer transfer);
 
     /** Reports a pin whose content is incomplete. The transfer continues with the other pins. */

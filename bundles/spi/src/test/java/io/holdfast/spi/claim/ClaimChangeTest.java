@@ -39,9 +39,9 @@ class ClaimChangeTest {
                 new ClaimChange.Request(RequestChange.replace("old", request, PIN), AT),
                 new ClaimChange.Request(RequestChange.remove("old"), AT), new ClaimChange.Patch(CID, PinPatch.NONE, null),
                 new ClaimChange.Patch(CID, patch, new Reallocation(CID, List.of(), List.of(PEER), Map.of())),
-                new ClaimChange.Restore(CID, PIN), new ClaimChange.Restore(CID, null), new ClaimChange.Link(set, List.of(CID, OTHER)),
-                new ClaimChange.Complete(PIN), new ClaimChange.Follow(CID), new ClaimChange.Release(set, OTHER, AT),
-                new ClaimChange.Finish(set, 7), new ClaimChange.Trim(AT), new ClaimChange.Begin());
+                new ClaimChange.Restore(CID, PIN), new ClaimChange.Restore(CID, null), new ClaimChange.LinkParts(set, List.of(CID, OTHER)),
+                new ClaimChange.CompleteUpload(PIN), new ClaimChange.UpdatePart(CID), new ClaimChange.ReleasePart(set, OTHER, AT),
+                new ClaimChange.FinishTask(set, 7), new ClaimChange.TrimTrash(AT), new ClaimChange.Enable());
 
         assertThat(changes).allSatisfy(change -> assertThat(ClaimChange.decode(ByteBuffer.wrap(change.encode()))).isEqualTo(change));
         assertThat(changes.stream().map(Object::getClass).distinct()).hasSize(ClaimChange.class.getPermittedSubclasses().length);

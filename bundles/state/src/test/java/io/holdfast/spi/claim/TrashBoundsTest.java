@@ -85,7 +85,7 @@ class TrashBoundsTest {
         unpin(TestPins.pin(1, "first"), NOW);
         unpin(TestPins.pin(1, "second"), NOW.plus(Duration.ofDays(2)));
         assertThat(names()).containsExactly("second");
-        apply(new ClaimChange.Trim(NOW.plus(Duration.ofDays(8))));
+        apply(new ClaimChange.TrimTrash(NOW.plus(Duration.ofDays(8))));
         assertThat(names()).containsExactly("second");
         assertThat(records()).isEqualTo(3);
     }
@@ -94,11 +94,11 @@ class TrashBoundsTest {
     void onlyPlainRemovalsAge() {
         unpin(TestPins.pin(1), NOW);
         replace(2, NOW);
-        Instant later = NOW.plus(Trash.KEPT).plusMillis(1);
-        assertThat(Trash.hasAged(state, NOW.plus(Trash.KEPT))).isFalse();
-        assertThat(Trash.hasAged(state, later)).isTrue();
-        apply(new ClaimChange.Trim(later));
+        Instant later = NOW.plus(Trash.MAX_AGE).plusMillis(1);
+        assertThat(Trash.needsTrim(state, NOW.plus(Trash.MAX_AGE))).isFalse();
+        assertThat(Trash.needsTrim(state, later)).isTrue();
+        apply(new ClaimChange.TrimTrash(later));
         assertThat(names()).containsExactly("pin 2");
-        assertThat(Trash.hasAged(state, later)).isFalse();
+        assertThat(Trash.needsTrim(state, later)).isFalse();
     }
 }

@@ -113,11 +113,11 @@ class ClaimBatchingTest {
             case 3, 4, 5 -> new ClaimChange.Request(request(number, now), now);
             case 6 -> new ClaimChange.Patch(cid, new PinPatch("p" + number, random.nextInt(4) - 1, 0, null, null, Map.of(), null), null);
             case 7 -> new ClaimChange.Restore(cid, pin(cid, now));
-            case 8 -> new ClaimChange.Link(set, List.of(cid(), cid()));
-            case 9 -> new ClaimChange.Follow(cid);
-            case 10 -> new ClaimChange.Release(set, cid(), now);
-            case 11 -> new ClaimChange.Finish(set, number - random.nextInt(20));
-            case 12 -> random.nextBoolean() ? new ClaimChange.Trim(now) : new ClaimChange.Complete(pin(cid, now));
+            case 8 -> new ClaimChange.LinkParts(set, List.of(cid(), cid()));
+            case 9 -> new ClaimChange.UpdatePart(cid);
+            case 10 -> new ClaimChange.ReleasePart(set, cid(), now);
+            case 11 -> new ClaimChange.FinishTask(set, number - random.nextInt(20));
+            case 12 -> random.nextBoolean() ? new ClaimChange.TrimTrash(now) : new ClaimChange.CompleteUpload(pin(cid, now));
             default -> new ClaimChange.Put(pin(cid, now));
         };
     }

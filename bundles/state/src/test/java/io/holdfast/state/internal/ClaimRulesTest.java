@@ -233,7 +233,7 @@ class ClaimRulesTest {
 
     @Test
     void aRootDoesNotComeAfterItsUploadWasDiscarded() {
-        apply(new ClaimChange.Complete(new Pin(X, PinOptions.DEFAULT, PinType.META, List.of(), 0, Y, NOW)));
+        apply(new ClaimChange.CompleteUpload(new Pin(X, PinOptions.DEFAULT, PinType.META, List.of(), 0, Y, NOW)));
         assertThat(state.count()).isZero();
     }
 }

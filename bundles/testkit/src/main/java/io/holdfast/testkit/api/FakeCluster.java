@@ -339,7 +339,7 @@ public final class FakeCluster implements Cluster {
     }
 
     @Override
-    public Optional<PinsetComparison> comparison() {
+    public Optional<PinsetComparison> pinsetComparison() {
         return Optional.ofNullable(comparison);
     }
 

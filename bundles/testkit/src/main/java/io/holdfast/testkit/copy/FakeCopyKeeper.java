@@ -7,7 +7,7 @@ import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
 import io.holdfast.spi.copy.ConnectorGuard;
 import io.holdfast.spi.copy.CopyKeeper;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.copy.KeeperStatus;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import java.util.List;
@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public class FakeCopyKeeper implements CopyKeeper, ConnectorGuard {
 
-    private final Map<PeerId, NavigableMap<Cid, CopyState>> records = new ConcurrentHashMap<>();
+    private final Map<PeerId, NavigableMap<Cid, CopyRecord>> records = new ConcurrentHashMap<>();
     private final List<String> calls = new CopyOnWriteArrayList<>();
     private volatile boolean isLeaving;
 
     /** Sets what this peer has recorded about a copy. */
-    public FakeCopyKeeper with(PeerId peer, CopyState state) {
+    public FakeCopyKeeper with(PeerId peer, CopyRecord state) {
         of(peer).put(state.cid(), state);
         return this;
     }
@@ -42,40 +42,41 @@ public class FakeCopyKeeper implements CopyKeeper, ConnectorGuard {
         return List.copyOf(calls);
     }
 
-    private NavigableMap<Cid, CopyState> of(PeerId peer) {
+    private NavigableMap<Cid, CopyRecord> of(PeerId peer) {
         return records.computeIfAbsent(peer, any -> new ConcurrentSkipListMap<>());
     }
 
-    private List<CopyState> page(PeerId peer, @Nullable Cid after, int max, Function<CopyState, String> text) {
+    private List<CopyRecord> page(PeerId peer, @Nullable Cid after, int max, Function<CopyRecord, String> text) {
         return (after == null ? of(peer) : of(peer).tailMap(after, false)).values().stream().filter(state -> !text.apply(state).isEmpty())
                 .limit(max).toList();
     }
 
     @Override
-    public CompletionStage<List<CopyState>> states(PeerId peer, List<Cid> cids) {
-        return completedFuture(cids.stream().map(cid -> of(peer).getOrDefault(cid, CopyState.unknown(cid))).toList());
+    public CompletionStage<List<CopyRecord>> records(PeerId peer, List<Cid> cids) {
+        return completedFuture(cids.stream().map(cid -> of(peer).getOrDefault(cid, CopyRecord.unknown(cid))).toList());
     }
 
     @Override
-    public CompletionStage<List<CopyState>> damaged(PeerId peer, @Nullable Cid after, int max) {
-        return completedFuture(page(peer, after, max, CopyState::damage));
+    public CompletionStage<List<CopyRecord>> damaged(PeerId peer, @Nullable Cid after, int max) {
+        return completedFuture(page(peer, after, max, CopyRecord::damage));
     }
 
     @Override
-    public CompletionStage<List<CopyState>> kept(PeerId peer, @Nullable Cid after, int max) {
-        return completedFuture(page(peer, after, max, CopyState::keptFor));
+    public CompletionStage<List<CopyRecord>> kept(PeerId peer, @Nullable Cid after, int max) {
+        return completedFuture(page(peer, after, max, CopyRecord::keptFor));
     }
 
     @Override
     public CompletionStage<KeeperStatus> status(PeerId peer) {
-        return completedFuture(new KeeperStatus(page(peer, null, Integer.MAX_VALUE, CopyState::damage).size(),
-                page(peer, null, Integer.MAX_VALUE, CopyState::keptFor).size(), "", new KeeperStatus.Scrub(null, null, false, 0, 0, 0, 0)));
+        return completedFuture(new KeeperStatus(page(peer, null, Integer.MAX_VALUE, CopyRecord::damage).size(),
+                page(peer, null, Integer.MAX_VALUE, CopyRecord::keptFor).size(), "",
+                new KeeperStatus.Scrub(null, null, false, 0, 0, 0, 0)));
     }
 
     @Override
-    public CompletionStage<CopyState> verify(PeerId peer, Cid cid) {
+    public CompletionStage<CopyRecord> verify(PeerId peer, Cid cid) {
         calls.add("verify " + peer + " " + cid);
-        return completedFuture(of(peer).getOrDefault(cid, CopyState.unknown(cid)));
+        return completedFuture(of(peer).getOrDefault(cid, CopyRecord.unknown(cid)));
     }
 
     @Override
@@ -87,7 +88,7 @@ public class FakeCopyKeeper implements CopyKeeper, ConnectorGuard {
     @Override
     public CompletionStage<Long> forceRelease(PeerId peer, @Nullable Cid cid) {
         calls.add("release " + peer + " " + (cid == null ? "all" : cid));
-        List<Cid> released = page(peer, null, Integer.MAX_VALUE, CopyState::keptFor).stream().map(CopyState::cid)
+        List<Cid> released = page(peer, null, Integer.MAX_VALUE, CopyRecord::keptFor).stream().map(CopyRecord::cid)
                 .filter(kept -> cid == null || kept.equals(cid)).toList();
         released.forEach(of(peer)::remove);
         return completedFuture((long) released.size());
@@ -106,7 +107,7 @@ public class FakeCopyKeeper implements CopyKeeper, ConnectorGuard {
     }
 
     @Override
-    public CompletionStage<Boolean> protectHere(IpfsConnector daemon, Pin pin, long add) {
+    public CompletionStage<Boolean> protectLocally(IpfsConnector daemon, Pin pin, long add) {
         calls.add("protect here " + pin.cid());
         return completedFuture(true);
     }
@@ -123,7 +124,7 @@ public class FakeCopyKeeper implements CopyKeeper, ConnectorGuard {
     }
 
     @Override
-    public CompletionStage<String> handOver() {
+    public CompletionStage<String> checkHandOver() {
         return completedFuture(isLeaving ? "" : "it is not leaving");
     }
 

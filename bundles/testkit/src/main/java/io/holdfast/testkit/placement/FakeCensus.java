@@ -3,10 +3,10 @@ package io.holdfast.testkit.placement;
 import io.holdfast.model.Cid;
 import io.holdfast.model.Pin;
 import io.holdfast.spi.census.Census;
-import io.holdfast.spi.census.Copy;
 import io.holdfast.spi.census.CopyCount;
 import io.holdfast.spi.census.CopyQuery;
 import io.holdfast.spi.census.CopyStatus;
+import io.holdfast.spi.census.MemberCopy;
 import io.holdfast.spi.census.PinCopies;
 import io.holdfast.spi.census.PinReport;
 import io.holdfast.spi.census.ReportPage;
@@ -32,7 +32,7 @@ public final class FakeCensus implements Census {
     public final NavigableMap<Cid, PinReport> reports = new ConcurrentSkipListMap<>();
 
     /** Adds a pin of 1,000 bytes that was never verified, and that wants these copies. */
-    public FakeCensus with(Pin pin, Safety safety, Copy... copies) {
+    public FakeCensus with(Pin pin, Safety safety, MemberCopy... copies) {
         List<String> names = pin.options().name().isEmpty() ? List.of() : List.of(pin.options().name());
         reports.put(pin.cid(), new PinReport(new PinCopies(pin, safety, copies.length, List.of(copies), null), names, 1000, null));
         return this;
@@ -42,7 +42,7 @@ public final class FakeCensus implements Census {
     public CompletionStage<Optional<CopyCount>> count() {
         List<PinCopies> all = reports.values().stream().map(PinReport::copies).toList();
         Map<Safety, Long> pins = all.stream().collect(Collectors.groupingBy(PinCopies::safety, Collectors.counting()));
-        Map<CopyStatus, Long> reasons = all.stream().flatMap(found -> found.shortages().stream().map(Copy::status).distinct())
+        Map<CopyStatus, Long> reasons = all.stream().flatMap(found -> found.shortages().stream().map(MemberCopy::status).distinct())
                 .collect(Collectors.groupingBy(reason -> reason, TreeMap::new, Collectors.counting()));
         return CompletableFuture.completedFuture(Optional.of(new CopyCount(Instant.EPOCH, true, pins, 0, 0,
                 reasons.entrySet().stream().map(each -> new CopyCount.Shortage(each.getKey(), null, each.getValue())).toList(), Map.of())));

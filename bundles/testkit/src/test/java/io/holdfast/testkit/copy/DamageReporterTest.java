@@ -6,7 +6,7 @@ import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
 import io.holdfast.spi.copy.CopyKeeper;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.copy.DamageReporter;
 import io.holdfast.testkit.node.TestNode;
 import io.holdfast.testkit.parts.TestParts;
@@ -24,10 +24,10 @@ class DamageReporterTest {
     private static final Cid ROOT = Cid.v0(new byte[32]);
 
     private final List<Cid> asked = new ArrayList<>();
-    private final List<CompletableFuture<CopyState>> answers = new ArrayList<>();
+    private final List<CompletableFuture<CopyRecord>> answers = new ArrayList<>();
     private final FakeCopyKeeper keeper = new FakeCopyKeeper() {
         @Override
-        public CompletionStage<CopyState> verify(PeerId peer, Cid cid) {
+        public CompletionStage<CopyRecord> verify(PeerId peer, Cid cid) {
             asked.add(cid);
             answers.add(new CompletableFuture<>());
             return answers.get(answers.size() - 1);
@@ -42,7 +42,7 @@ class DamageReporterTest {
         reporter.report(ROOT);
         now = now.plusSeconds(60);
         reporter.report(ROOT);
-        answers.get(0).complete(CopyState.unknown(ROOT));
+        answers.get(0).complete(CopyRecord.unknown(ROOT));
         now = now.plusSeconds(9);
         reporter.report(ROOT);
         assertThat(asked).hasSize(1);
@@ -64,7 +64,7 @@ class DamageReporterTest {
 
     @Test
     void doesNotVerifyACopyWhoseDamageIsKnown() {
-        keeper.with(TestNode.PEER, new CopyState(ROOT, -1, null, "a block is missing", "", now));
+        keeper.with(TestNode.PEER, new CopyRecord(ROOT, -1, null, "a block is missing", "", now));
         reporter.report(ROOT);
 
         assertThat(asked).isEmpty();

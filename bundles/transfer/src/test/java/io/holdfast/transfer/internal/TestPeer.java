@@ -9,7 +9,7 @@ import io.holdfast.model.PinOptions;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.copy.ConnectorGuard;
 import io.holdfast.spi.copy.CopyKeeper;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.copy.GuardedConnector;
 import io.holdfast.spi.exchange.BlockSource;
 import io.holdfast.spi.ipfs.IpfsConnector;
@@ -72,7 +72,7 @@ public final class TestPeer implements TransferListener {
         parts.with(State.class, state).with(Consensus.class, consensus)
                 .with(CopyKeeper.class, fake(CopyKeeper.class, Map.of("guard", args -> guard, "kept", args -> CompletableFuture
                         .completedFuture(
-                                (args[1] == null ? kept : kept.tailSet((Cid) args[1], false)).stream().map(CopyState::unknown).toList()))))
+                                (args[1] == null ? kept : kept.tailSet((Cid) args[1], false)).stream().map(CopyRecord::unknown).toList()))))
                 .with(PinTracker.class, fake(PinTracker.class, Map.of("recover", args -> {
                     recovered.add((Cid) args[0]);
                     return CompletableFuture.completedFuture(null);

@@ -118,7 +118,7 @@ public final class Peer {
             result = Components.replacing(CopyKeeper.class, result, "guard", none -> open);
         }
         return world.follows(Rule.PROTECTION) ? result
-                : pretending("protect", pretending("protectHere", result));
+                : pretending("protect", pretending("protectLocally", result));
     }
 
     private static CopyKeeper pretending(String method, CopyKeeper keeper) {

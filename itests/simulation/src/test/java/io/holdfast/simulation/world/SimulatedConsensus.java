@@ -147,7 +147,7 @@ final class SimulatedConsensus implements Consensus {
     }
 
     @Override
-    public boolean keepsClaims() {
+    public boolean supportsClaims() {
         return world.follows(Rule.CLAIMS);
     }
 

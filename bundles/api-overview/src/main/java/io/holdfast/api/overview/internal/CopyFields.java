@@ -48,8 +48,9 @@ final class CopyFields {
 
     static Fields of(CopyCount count) {
         Fields byPeer = new Fields();
-        count.shares().forEach((peer, share) -> byPeer.put(peer.toString(),
-                new Fields().put("allocated", share.allocated()).put("immovable", share.immovable()).put("only_here", share.onlyHere())));
+        count.byPeer().forEach((peer, totals) -> byPeer.put(peer.toString(),
+                new Fields().put("allocated", totals.allocated()).put("immovable", totals.immovable())
+                        .put("only_here", totals.onlyHere())));
         Fields fields =
                 new Fields().put("at", count.at()).put("current", count.isCurrent()).put("pins", count.pins(EnumSet.allOf(Safety.class)))
                         .put("short", count.pins(Safety.UNSAFE)).put("unavailable", count.pins(Safety.WITHOUT_COPY));

@@ -14,12 +14,12 @@ import io.holdfast.model.PinInfoShort;
 import io.holdfast.model.PinOptions;
 import io.holdfast.model.TrackerStatus;
 import io.holdfast.spi.api.Api;
-import io.holdfast.spi.census.Copy;
 import io.holdfast.spi.census.CopyStatus;
+import io.holdfast.spi.census.MemberCopy;
 import io.holdfast.spi.census.Safety;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.copy.CopyKeeper;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.event.Event;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.monitor.Monitor;
@@ -72,8 +72,8 @@ class OverviewApiTest {
         FakeCluster cluster = new FakeCluster();
         cluster.pins.put(PIN.cid(), PIN);
         cluster.errors.put(PIN.cid(), "not found");
-        cluster.census.with(PIN, Safety.UNREACHABLE, new Copy(TestNode.PEER, CopyStatus.FAILED, "not found"),
-                new Copy(FakePlacement.SECOND, CopyStatus.AWAY, ""));
+        cluster.census.with(PIN, Safety.UNREACHABLE, new MemberCopy(TestNode.PEER, CopyStatus.FAILED, "not found"),
+                new MemberCopy(FakePlacement.SECOND, CopyStatus.AWAY, ""));
         Map<String, Object> tracker = Map.of("freeSpace", 7L,
                 "counts", CompletableFuture.completedFuture(Map.of(TrackerStatus.PIN_ERROR, 1L)),
                 "nextAttempt", CompletableFuture.completedFuture(Optional.of(Duration.ofSeconds(5))),
@@ -84,7 +84,7 @@ class OverviewApiTest {
                 .with(PinTracker.class, stub(PinTracker.class, (self, method, args) -> tracker.get(method.getName())));
         parts.with(CopyKeeper.class,
                 new FakeCopyKeeper().with(TestNode.PEER,
-                        new CopyState(PIN.cid(), 5, FakeCluster.NOW, "altered", "no proof", FakeCluster.NOW)));
+                        new CopyRecord(PIN.cid(), 5, FakeCluster.NOW, "altered", "no proof", FakeCluster.NOW)));
         PartView view =
                 new PartView("tracker", "PinTracker", List.of(new PartView.Variant("map", 1, "b", true, false)), "map", 0, "serving");
         Map<String, Object> swaps = Map.of("view", List.of(view), "use", CompletableFuture.completedFuture(null));

@@ -6,8 +6,8 @@ import io.holdfast.api.engine.ListQuery;
 import io.holdfast.api.engine.Query;
 import io.holdfast.model.ClusterException;
 import io.holdfast.spi.census.Census;
-import io.holdfast.spi.census.Copy;
 import io.holdfast.spi.census.CopyQuery;
+import io.holdfast.spi.census.MemberCopy;
 import io.holdfast.spi.census.PinCopies;
 import io.holdfast.spi.census.PinReport;
 import io.holdfast.spi.census.Safety;
@@ -54,7 +54,7 @@ final class CensusRoutes {
         }
         writeIfKnown(to, "verified_at", report.verifiedAt());
         to.writeArrayFieldStart("peers");
-        for (Copy copy : found.copies()) {
+        for (MemberCopy copy : found.copies()) {
             to.writeStartObject();
             writeIfKnown(to, "peer", copy.peer());
             to.writeStringField("status", copy.status().text());

@@ -2,7 +2,7 @@ package io.holdfast.api.rest.internal;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.holdfast.api.engine.JsonLine;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.copy.KeeperStatus;
 import io.holdfast.spi.copy.MemberKeepers.Answer;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class CopyJson {
 
-    static final JsonLine<Answer<CopyState>> COPY = ofPeer(CopyJson::copy);
+    static final JsonLine<Answer<CopyRecord>> COPY = ofPeer(CopyJson::copy);
     static final JsonLine<Answer<KeeperStatus>> STATUS = ofPeer(CopyJson::status);
     static final JsonLine<Answer<Long>> RELEASED = ofPeer((to, count) -> to.writeNumberField("released", count));
 
@@ -33,7 +33,7 @@ final class CopyJson {
         };
     }
 
-    private static void copy(JsonGenerator to, CopyState copy) throws IOException {
+    private static void copy(JsonGenerator to, CopyRecord copy) throws IOException {
         to.writeStringField("cid", copy.cid().toString());
         if (copy.size() >= 0) {
             to.writeNumberField("size", copy.size());

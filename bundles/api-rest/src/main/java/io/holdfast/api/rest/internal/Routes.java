@@ -95,8 +95,9 @@ final class Routes {
                 .add("GET", "/monitor/metrics/{name}", placement.metrics())
                 .add("GET", "/monitor/metrics", placement.metricNames())
                 .add("POST", "/token", new TokenRoute(access, RestApi.SLOT))
-                .add("GET", Readiness.PATH, (x, v) -> Readiness.answer(x, cluster.obstacles(), PinsetHealth.warnings(cluster.comparison())))
-                .add("GET", "/health/pinset", (x, v) -> x.json(200, PinsetHealth.comparison(cluster.comparison())))
+                .add("GET", Readiness.PATH,
+                        (x, v) -> Readiness.answer(x, cluster.obstacles(), PinsetHealth.warnings(cluster.pinsetComparison())))
+                .add("GET", "/health/pinset", (x, v) -> x.json(200, PinsetHealth.comparison(cluster.pinsetComparison())))
                 .add("GET", "/unpins", (x, v) -> PinsetHealth.unpins(x, cluster, Cluster::heldUnpins))
                 .add("POST", "/unpins/confirm", (x, v) -> PinsetHealth.unpins(x, cluster, Cluster::releaseUnpins))
                 .add("GET", "/events", (x, v) -> events(x))

@@ -6,8 +6,8 @@ import io.holdfast.model.Cid;
 import io.holdfast.model.Metric;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinOptions;
-import io.holdfast.spi.census.Copy;
 import io.holdfast.spi.census.CopyStatus;
+import io.holdfast.spi.census.MemberCopy;
 import io.holdfast.spi.census.Safety;
 import io.holdfast.spi.monitor.Alert;
 import io.holdfast.spi.monitor.Monitor;
@@ -79,8 +79,9 @@ class PlacementRoutesTest {
 
     @Test
     void anAllocationIsNoCopy() throws Exception {
-        rest.cluster.census.with(Pin.of(Cid.parse(RestFixture.V1)), Safety.SHORT, new Copy(FakePlacement.FIRST, CopyStatus.PINNING, ""),
-                new Copy(FakePlacement.SECOND, CopyStatus.KEPT, "waits for proof"));
+        rest.cluster.census.with(Pin.of(Cid.parse(RestFixture.V1)), Safety.SHORT,
+                new MemberCopy(FakePlacement.FIRST, CopyStatus.PINNING, ""),
+                new MemberCopy(FakePlacement.SECOND, CopyStatus.KEPT, "waits for proof"));
         assertThat(rest.get("/placement/" + RestFixture.V1).body()).contains("\"ams-1\",\"holds\":false,\"allocated\":true",
                 "\"ams-2\",\"holds\":true,\"allocated\":false", "\"safety\":\"short\",\"wanted\":2,\"held\":1,\"size\":1000");
     }

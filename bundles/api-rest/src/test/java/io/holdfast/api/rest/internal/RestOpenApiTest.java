@@ -6,12 +6,12 @@ import io.holdfast.model.Cid;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinType;
 import io.holdfast.model.TrackerStatus;
-import io.holdfast.spi.census.Copy;
 import io.holdfast.spi.census.CopyStatus;
+import io.holdfast.spi.census.MemberCopy;
 import io.holdfast.spi.census.Safety;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.copy.CopyKeeper;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.event.Event;
 import io.holdfast.spi.event.EventFilter;
 import io.holdfast.spi.event.EventKind;
@@ -54,12 +54,12 @@ class RestOpenApiTest extends OpenApiContract {
     void start() throws IOException {
         rest = new RestFixture();
         rest.cluster.placement = new FakePlacement();
-        rest.cluster.census.with(Pin.of(Cid.parse(CID)), Safety.LOST, new Copy(FakePlacement.FIRST, CopyStatus.DAMAGED, "altered"));
+        rest.cluster.census.with(Pin.of(Cid.parse(CID)), Safety.LOST, new MemberCopy(FakePlacement.FIRST, CopyStatus.DAMAGED, "altered"));
         rest.cluster.bandwidth = Map.of("/ipfs/bitswap/1.2.0", new Bandwidth(1, 2, 0, 0.5));
         rest.parts.with(Monitor.class, new FakeMonitor().free(FakePlacement.FIRST, 5));
         rest.events(new OneEvent());
         rest.parts.with(Consensus.class, new FakeConsensus(FakePlacement.FIRST)).with(CopyKeeper.class, new FakeCopyKeeper()
-                .with(FakePlacement.FIRST, new CopyState(Cid.parse(CID), 5, FakeCluster.NOW, "a bad block", "no proof", FakeCluster.NOW)));
+                .with(FakePlacement.FIRST, new CopyRecord(Cid.parse(CID), 5, FakeCluster.NOW, "a bad block", "no proof", FakeCluster.NOW)));
     }
 
     @AfterEach

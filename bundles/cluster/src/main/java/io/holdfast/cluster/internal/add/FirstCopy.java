@@ -61,7 +61,7 @@ public final class FirstCopy {
     public record Holder(PeerId peer, @Nullable IpfsConnector daemon) {
 
         private CompletionStage<Boolean> protect(CopyKeeper keeper, Pin pin, long add) {
-            return daemon == null ? keeper.protect(peer, pin, add) : keeper.protectHere(daemon, pin, add);
+            return daemon == null ? keeper.protect(peer, pin, add) : keeper.protectLocally(daemon, pin, add);
         }
     }
 

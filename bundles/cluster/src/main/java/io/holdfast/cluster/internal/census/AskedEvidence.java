@@ -4,7 +4,7 @@ import io.holdfast.model.Cid;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinInfoShort;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The members' answers about a few pins. Sends all questions at once. */
 @NullMarked
 final class AskedEvidence implements CopyEvidence {
-    private final Map<PeerId, CompletableFuture<List<CopyState>>> states = new HashMap<>();
+    private final Map<PeerId, CompletableFuture<List<CopyRecord>>> states = new HashMap<>();
     private final Map<Question, CompletableFuture<PinInfoShort>> statuses = new HashMap<>();
 
     private record Question(PeerId peer, Cid cid) {}
@@ -24,7 +24,7 @@ final class AskedEvidence implements CopyEvidence {
     AskedEvidence(MemberRecords records, List<Member> members, List<Pin> pins) {
         List<Cid> cids = pins.stream().map(Pin::cid).toList();
         members.stream().filter(Member::isReachable).map(Member::peer).forEach(peer -> {
-            states.put(peer, records.states(peer, cids));
+            states.put(peer, records.get(peer, cids));
             pins.stream().filter(pin -> !pin.remoteFor(peer))
                     .forEach(pin -> statuses.put(new Question(peer, pin.cid()), records.status(peer, pin.cid())));
         });
@@ -36,8 +36,8 @@ final class AskedEvidence implements CopyEvidence {
     }
 
     @Override
-    public @Nullable CopyState state(PeerId peer, Cid cid) {
-        List<CopyState> found = answer(states.get(peer));
+    public @Nullable CopyRecord state(PeerId peer, Cid cid) {
+        List<CopyRecord> found = answer(states.get(peer));
         return found == null ? null : found.stream().filter(state -> state.cid().equals(cid)).findFirst().orElse(null);
     }
 

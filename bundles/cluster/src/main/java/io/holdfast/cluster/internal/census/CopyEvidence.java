@@ -3,7 +3,7 @@ package io.holdfast.cluster.internal.census;
 import io.holdfast.model.Cid;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.PinInfoShort;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -16,5 +16,5 @@ interface CopyEvidence {
 
     /** The keeper's record; may be null unless the copy is damaged or kept. */
     @Nullable
-    CopyState state(PeerId peer, Cid cid);
+    CopyRecord state(PeerId peer, Cid cid);
 }

@@ -3,11 +3,11 @@ package io.holdfast.cluster.internal.census;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinInfoShort;
 import io.holdfast.model.TrackerStatus;
-import io.holdfast.spi.census.Copy;
 import io.holdfast.spi.census.CopyStatus;
+import io.holdfast.spi.census.MemberCopy;
 import io.holdfast.spi.census.PinCopies;
 import io.holdfast.spi.census.Safety;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -25,38 +25,39 @@ final class CopyJudge {
     }
 
     PinCopies judge(Pin pin) {
-        List<Copy> copies = new ArrayList<>();
+        List<MemberCopy> copies = new ArrayList<>();
         int allocated = 0;
         boolean hasVanished = false;
         for (Member member : members) {
-            CopyState state = evidence.state(member.peer(), pin.cid());
+            CopyRecord state = evidence.state(member.peer(), pin.cid());
             if (!pin.remoteFor(member.peer())) {
                 PinInfoShort status = evidence.status(member.peer(), pin.cid());
                 copies.add(allocatedCopy(member, status, state));
                 allocated++;
                 hasVanished |= status != null && status.status() == TrackerStatus.UNEXPECTEDLY_UNPINNED;
             } else if (state != null && !state.damage().isEmpty()) {
-                copies.add(new Copy(member.peer(), CopyStatus.DAMAGED, state.damage()));
+                copies.add(new MemberCopy(member.peer(), CopyStatus.DAMAGED, state.damage()));
             } else if (state != null && !state.keptFor().isEmpty()) {
-                copies.add(new Copy(member.peer(), CopyStatus.KEPT, state.keptFor()));
+                copies.add(new MemberCopy(member.peer(), CopyStatus.KEPT, state.keptFor()));
             }
         }
         boolean namesRemovedPeer = !pin.everywhere() && pin.allocations() != null && pin.allocations().size() > allocated;
         int wanted = Math.max(1, Math.max(pin.options().replicationMin(), allocated - (PinCopies.isMoving(pin) ? 1 : 0)));
         if (allocated < wanted) {
-            copies.add(new Copy(null, CopyStatus.UNALLOCATED, "it is allocated to " + allocated + " of the members, expected " + wanted));
+            copies.add(new MemberCopy(null, CopyStatus.UNALLOCATED,
+                    "it is allocated to " + allocated + " of the members, expected " + wanted));
         }
         return new PinCopies(pin, safety(copies, wanted, hasVanished || namesRemovedPeer), wanted, copies, null);
     }
 
-    private static Copy allocatedCopy(Member member, @Nullable PinInfoShort info, @Nullable CopyState state) {
+    private static MemberCopy allocatedCopy(Member member, @Nullable PinInfoShort info, @Nullable CopyRecord state) {
         if (info == null) {
             return member.health() == Member.Health.DAEMON_DOWN
-                    ? new Copy(member.peer(), CopyStatus.DAEMON, "its IPFS daemon does not answer")
-                    : new Copy(member.peer(), CopyStatus.AWAY, "the peer does not answer");
+                    ? new MemberCopy(member.peer(), CopyStatus.DAEMON, "its IPFS daemon does not answer")
+                    : new MemberCopy(member.peer(), CopyStatus.AWAY, "the peer does not answer");
         }
         if (state != null && !state.damage().isEmpty()) {
-            return new Copy(member.peer(), CopyStatus.DAMAGED, state.damage());
+            return new MemberCopy(member.peer(), CopyStatus.DAMAGED, state.damage());
         }
         CopyStatus status = switch (info.status()) {
             case PINNED -> CopyStatus.PINNED;
@@ -65,13 +66,13 @@ final class CopyJudge {
             case PINNING -> CopyStatus.PINNING;
             case UNDEFINED, SHARDED, REMOTE, UNPINNED, UNPINNING, UNPIN_QUEUED, UNPIN_ERROR -> CopyStatus.BEHIND;
         };
-        return new Copy(member.peer(), status, status == CopyStatus.PINNED ? "" : info.error());
+        return new MemberCopy(member.peer(), status, status == CopyStatus.PINNED ? "" : info.error());
     }
 
     /** @param hasLostCopy whether a copy is gone that the keepers have no record of */
-    private static Safety safety(List<Copy> copies, int wanted, boolean hasLostCopy) {
+    private static Safety safety(List<MemberCopy> copies, int wanted, boolean hasLostCopy) {
         int whole = 0;
-        for (Copy copy : copies) {
+        for (MemberCopy copy : copies) {
             whole += copy.status().isWhole() ? 1 : 0;
         }
         if (whole > 0) {

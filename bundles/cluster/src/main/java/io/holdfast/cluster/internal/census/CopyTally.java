@@ -7,10 +7,10 @@ import io.holdfast.model.Pin;
 import io.holdfast.model.PinFilter;
 import io.holdfast.model.PinOptions;
 import io.holdfast.model.PinType;
-import io.holdfast.spi.census.Copy;
 import io.holdfast.spi.census.CopyCount;
 import io.holdfast.spi.census.CopyQuery;
 import io.holdfast.spi.census.CopyStatus;
+import io.holdfast.spi.census.MemberCopy;
 import io.holdfast.spi.census.PinCopies;
 import io.holdfast.spi.census.Safety;
 import io.holdfast.spi.part.Part;
@@ -41,7 +41,7 @@ final class CopyTally {
     private final List<PeerId> reachable;
     private final long[] bySafety = new long[Safety.values().length];
     private final Map<Reason, Long> reasons = new HashMap<>();
-    private final Map<PeerId, Share> shares = new TreeMap<>();
+    private final Map<PeerId, PeerTotals> totalsByPeer = new TreeMap<>();
     private final Map<Cid, Cid> rootsOfShards = new HashMap<>();
     private long everywhere;
     private long moving;
@@ -49,12 +49,12 @@ final class CopyTally {
 
     private record Reason(CopyStatus status, @Nullable PeerId peer) {
         /** Failures and work are counted for all peers together. */
-        static Reason of(Copy copy) {
+        static Reason of(MemberCopy copy) {
             return new Reason(copy.status(), LISTED.contains(copy.status()) && copy.status() != CopyStatus.FULL ? null : copy.peer());
         }
     }
 
-    private static final class Share {
+    private static final class PeerTotals {
         long allocated;
         long immovable;
         long pinned;
@@ -94,20 +94,20 @@ final class CopyTally {
         } else if (pin.allocations() != null) {
             boolean isImmovable = pin.allocations().containsAll(reachable) && !PinCopies.isMoving(pin);
             for (PeerId peer : pin.allocations()) {
-                Share share = share(peer);
-                share.allocated++;
-                share.immovable += isImmovable ? 1 : 0;
+                PeerTotals totals = totalsOf(peer);
+                totals.allocated++;
+                totals.immovable += isImmovable ? 1 : 0;
             }
         }
         addHolders(found.copies());
     }
 
-    private void addHolders(List<Copy> copies) {
-        Share last = null;
+    private void addHolders(List<MemberCopy> copies) {
+        PeerTotals last = null;
         int holders = 0;
-        for (Copy copy : copies) {
+        for (MemberCopy copy : copies) {
             if (copy.status().isWhole() && copy.peer() != null) {
-                last = share(copy.peer());
+                last = totalsOf(copy.peer());
                 last.pinned += copy.status() == CopyStatus.PINNED ? 1 : 0;
                 holders++;
             }
@@ -137,14 +137,14 @@ final class CopyTally {
         }
     }
 
-    private Share share(PeerId peer) {
-        return shares.computeIfAbsent(peer, key -> new Share());
+    private PeerTotals totalsOf(PeerId peer) {
+        return totalsByPeer.computeIfAbsent(peer, key -> new PeerTotals());
     }
 
     /** How many pins this pass took to be pinned on the member. */
     long pinnedOn(PeerId peer) {
-        Share share = shares.get(peer);
-        return share == null ? 0 : share.pinned;
+        PeerTotals totals = totalsByPeer.get(peer);
+        return totals == null ? 0 : totals.pinned;
     }
 
     /** The root of a shard that has no copy. */
@@ -168,8 +168,9 @@ final class CopyTally {
     CopyCount toCount(Instant at, boolean isCurrent) {
         Map<Safety, Long> pins = new EnumMap<>(Safety.class);
         Stream.of(Safety.values()).forEach(safety -> pins.put(safety, bySafety[safety.ordinal()]));
-        Map<PeerId, CopyCount.Share> byPeer = new TreeMap<>();
-        shares.forEach((peer, share) -> byPeer.put(peer, new CopyCount.Share(share.allocated, share.immovable, share.onlyHere)));
+        Map<PeerId, CopyCount.PeerTotals> byPeer = new TreeMap<>();
+        totalsByPeer.forEach(
+                (peer, totals) -> byPeer.put(peer, new CopyCount.PeerTotals(totals.allocated, totals.immovable, totals.onlyHere)));
         List<CopyCount.Shortage> shortages = reasons.entrySet().stream()
                 .map(entry -> new CopyCount.Shortage(entry.getKey().status, entry.getKey().peer, entry.getValue()))
                 .sorted(Comparator.comparing(CopyCount.Shortage::reason).thenComparing(shortage -> String.valueOf(shortage.peer())))

@@ -10,7 +10,7 @@ import io.holdfast.model.StatusFilter;
 import io.holdfast.model.StatusQuery;
 import io.holdfast.model.TrackerStatus;
 import io.holdfast.spi.copy.CopyKeeper;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -39,8 +39,8 @@ final class ListedEvidence implements CopyEvidence, AutoCloseable {
     private final Map<PeerId, Lists> lists = new ConcurrentHashMap<>();
 
     /** @param unlisted the status of a pin that is not among the statuses */
-    private record Lists(FeedCursor<GlobalPinInfo> statuses, PinInfoShort unlisted, FeedCursor<CopyState> damaged,
-            FeedCursor<CopyState> kept) {
+    private record Lists(FeedCursor<GlobalPinInfo> statuses, PinInfoShort unlisted, FeedCursor<CopyRecord> damaged,
+            FeedCursor<CopyRecord> kept) {
         void close() {
             statuses.close();
             damaged.close();
@@ -68,10 +68,10 @@ final class ListedEvidence implements CopyEvidence, AutoCloseable {
     }
 
     @Override
-    public @Nullable CopyState state(PeerId peer, Cid cid) {
+    public @Nullable CopyRecord state(PeerId peer, Cid cid) {
         return read(peer, of -> {
-            CopyState damaged = find(of.damaged, CopyState::cid, cid);
-            return damaged != null ? damaged : find(of.kept, CopyState::cid, cid);
+            CopyRecord damaged = find(of.damaged, CopyRecord::cid, cid);
+            return damaged != null ? damaged : find(of.kept, CopyRecord::cid, cid);
         });
     }
 
@@ -80,7 +80,7 @@ final class ListedEvidence implements CopyEvidence, AutoCloseable {
     Cid nextListed(@Nullable Cid after) {
         return lists.keySet().stream()
                 .flatMap(peer -> Stream.of(read(peer, of -> next(of.statuses, GlobalPinInfo::cid, after)),
-                        read(peer, of -> next(of.damaged, CopyState::cid, after))))
+                        read(peer, of -> next(of.damaged, CopyRecord::cid, after))))
                 .filter(Objects::nonNull).min(Comparator.naturalOrder()).orElse(null);
     }
 

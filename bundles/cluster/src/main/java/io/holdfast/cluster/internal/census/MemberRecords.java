@@ -12,7 +12,7 @@ import io.holdfast.model.PinInfoShort;
 import io.holdfast.model.StatusQuery;
 import io.holdfast.model.TrackerStatus;
 import io.holdfast.spi.copy.CopyKeeper;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.part.Lease;
 import io.holdfast.spi.part.Part;
 import io.holdfast.spi.part.Parts;
@@ -43,7 +43,7 @@ final class MemberRecords {
     /** One of the keeper's paged lists. */
     @FunctionalInterface
     interface KeeperList {
-        CompletionStage<List<CopyState>> read(CopyKeeper keeper, PeerId peer, @Nullable Cid after, int max);
+        CompletionStage<List<CopyRecord>> read(CopyKeeper keeper, PeerId peer, @Nullable Cid after, int max);
     }
 
     MemberRecords(PeerId self, Peers peers, Parts parts, Clock clock) {
@@ -82,17 +82,17 @@ final class MemberRecords {
     }
 
     /** The keeper's records of these CIDs. A CID without a record may be left out. */
-    CompletableFuture<List<CopyState>> states(PeerId peer, List<Cid> cids) {
-        return ask(serving -> serving.states(peer, cids));
+    CompletableFuture<List<CopyRecord>> get(PeerId peer, List<Cid> cids) {
+        return ask(serving -> serving.records(peer, cids));
     }
 
     /** The records in one of the keeper's lists, ordered by CID. */
-    Feed<CopyState> list(PeerId peer, KeeperList list, @Nullable Cid start) {
+    Feed<CopyRecord> list(PeerId peer, KeeperList list, @Nullable Cid start) {
         return new Feed<>() {
             private volatile @Nullable Cid after = start;
 
             @Override
-            public CompletionStage<List<CopyState>> next(int max) {
+            public CompletionStage<List<CopyRecord>> next(int max) {
                 return ask(serving -> list.read(serving, peer, after, max)).thenApply(page -> {
                     after = page.isEmpty() ? after : page.get(page.size() - 1).cid();
                     return page;

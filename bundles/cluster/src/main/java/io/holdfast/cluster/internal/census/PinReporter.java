@@ -6,7 +6,7 @@ import io.holdfast.model.Pin;
 import io.holdfast.model.PinType;
 import io.holdfast.spi.census.PinCopies;
 import io.holdfast.spi.census.PinReport;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.part.Part;
 import io.holdfast.spi.request.CreationRange;
 import io.holdfast.spi.request.PinRequests;
@@ -73,8 +73,8 @@ final class PinReporter {
 
     private Map<Cid, Measure> verified(List<Cid> cids) {
         Map<Cid, Measure> measures = new HashMap<>();
-        List<CompletableFuture<List<CopyState>>> answers = cids.isEmpty() ? List.of()
-                : survey.reachable().stream().map(peer -> survey.records().states(peer, cids).exceptionally(e -> List.of())).toList();
+        List<CompletableFuture<List<CopyRecord>>> answers = cids.isEmpty() ? List.of()
+                : survey.reachable().stream().map(peer -> survey.records().get(peer, cids).exceptionally(e -> List.of())).toList();
         answers.stream().flatMap(answer -> FeedCursor.await(answer).stream()).filter(copy -> copy.size() >= 0).forEach(
                 copy -> measures.merge(copy.cid(), new Measure(copy.size(), copy.damage().isEmpty() ? copy.verifiedAt() : null),
                         Measure::later));

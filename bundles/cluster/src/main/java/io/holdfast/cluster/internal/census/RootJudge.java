@@ -4,8 +4,8 @@ import io.holdfast.model.Cid;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinFilter;
 import io.holdfast.model.PinType;
-import io.holdfast.spi.census.Copy;
 import io.holdfast.spi.census.CopyStatus;
+import io.holdfast.spi.census.MemberCopy;
 import io.holdfast.spi.census.PinCopies;
 import io.holdfast.spi.census.Safety;
 import java.util.ArrayList;
@@ -31,7 +31,8 @@ final class RootJudge {
     private static final int MAX_ASKED = 32;
 
     private static final Comparator<PinCopies> WORST_FIRST = Comparator.comparing(PinCopies::safety)
-            .thenComparing(found -> found.copies().stream().map(Copy::status).min(Comparator.naturalOrder()).orElse(CopyStatus.PINNED))
+            .thenComparing(found -> found.copies().stream().map(MemberCopy::status).min(Comparator.naturalOrder())
+                    .orElse(CopyStatus.PINNED))
             .thenComparing(found -> found.holders().size());
 
     private final Survey survey;
@@ -92,8 +93,8 @@ final class RootJudge {
 
     private PinCopies ofShard(Shard shard, PinCopies found) {
         if (found.pin().type() == PinType.CLUSTER_DAG && found.safety() == Safety.SAFE) {
-            Copy own = new Copy(survey.self(), CopyStatus.FAILED, "this peer cannot read the list of the shards");
-            List<Copy> copies = found.copies().stream().map(copy -> survey.self().equals(copy.peer()) ? own : copy).toList();
+            MemberCopy own = new MemberCopy(survey.self(), CopyStatus.FAILED, "this peer cannot read the list of the shards");
+            List<MemberCopy> copies = found.copies().stream().map(copy -> survey.self().equals(copy.peer()) ? own : copy).toList();
             Safety safety = copies.stream().anyMatch(copy -> copy.status().isWhole()) ? Safety.SHORT : Safety.LOST;
             return new PinCopies(shard.root, safety, found.wanted(), copies, shard.cid);
         }
@@ -105,6 +106,6 @@ final class RootJudge {
         boolean isNeeded =
                 survey.index().pin(shard.root.cid()).filter(now -> Objects.equals(now.reference(), shard.root.reference())).isPresent();
         return new PinCopies(shard.root, isNeeded ? Safety.LOST : Safety.SAFE, 1,
-                List.of(new Copy(null, CopyStatus.UNALLOCATED, "it is not in the pinset")), shard.cid);
+                List.of(new MemberCopy(null, CopyStatus.UNALLOCATED, "it is not in the pinset")), shard.cid);
     }
 }

@@ -34,26 +34,26 @@ public final class ClaimLog {
 
     /** Sets the CID's own claim. */
     public static CompletionStage<Void> pin(Consensus consensus, Pin pin) {
-        return consensus.keepsClaims() ? consensus.claim(new ClaimChange.Put(pin)) : consensus.pin(pin);
+        return consensus.supportsClaims() ? consensus.claim(new ClaimChange.Put(pin)) : consensus.pin(pin);
     }
 
     /** Removes the pin with all its claims. */
     public static CompletionStage<Void> unpin(Consensus consensus, Cid cid, Instant now) {
-        return consensus.keepsClaims() ? consensus.claim(new ClaimChange.Remove(cid, now)) : consensus.unpin(cid);
+        return consensus.supportsClaims() ? consensus.claim(new ClaimChange.Remove(cid, now)) : consensus.unpin(cid);
     }
 
     public static CompletionStage<Void> request(Consensus consensus, RequestChange change, Instant now) {
-        return consensus.keepsClaims() ? consensus.claim(new ClaimChange.Request(change, now)) : consensus.request(change);
+        return consensus.supportsClaims() ? consensus.claim(new ClaimChange.Request(change, now)) : consensus.request(change);
     }
 
     /** Whether the consensus takes changes of claims. Those of single pins also work with a State without records. */
     public CompletionStage<Boolean> isTaken() {
-        return consensus.call(c -> CompletableFuture.completedFuture(c.keepsClaims()));
+        return consensus.call(c -> CompletableFuture.completedFuture(c.supportsClaims()));
     }
 
     /** Whether the consensus takes changes of claims, and the State keeps their records. */
-    public CompletionStage<Boolean> isKept() {
-        return isTaken().thenCompose(isTaken -> isTaken ? read(Claims::areKept) : CompletableFuture.completedFuture(false));
+    public CompletionStage<Boolean> isSupported() {
+        return isTaken().thenCompose(isTaken -> isTaken ? read(Claims::areSupported) : CompletableFuture.completedFuture(false));
     }
 
     public CompletionStage<Void> commit(ClaimChange change) {

@@ -154,7 +154,7 @@ public final class ClaimUpkeep {
 
     private void lookNow(BooleanSupplier leads) {
         try {
-            if (leads.getAsBoolean() && ClaimLog.await(log.isKept())) {
+            if (leads.getAsBoolean() && ClaimLog.await(log.isSupported())) {
                 expireClaims();
                 trimTrash();
                 if (System.nanoTime() - retryAt >= 0 && !log.readNow(state -> ShardTask.list(state, null, 1)).isEmpty()) {
@@ -180,8 +180,8 @@ public final class ClaimUpkeep {
 
     private void trimTrash() {
         Instant now = clock.instant();
-        while (!worker.isShutdown() && log.readNow(state -> Trash.hasAged(state, now.minus(TRIM_DELAY)))) {
-            ClaimLog.await(log.commit(new ClaimChange.Trim(now)));
+        while (!worker.isShutdown() && log.readNow(state -> Trash.needsTrim(state, now.minus(TRIM_DELAY)))) {
+            ClaimLog.await(log.commit(new ClaimChange.TrimTrash(now)));
         }
     }
 

@@ -56,7 +56,7 @@ final class ClusterDagLinker {
             List<Cid> some = parts.subList(from, Math.min(parts.size(), from + ShardTasks.PAGE));
             List<Cid> missing = log.readNow(state -> some.stream().filter(part -> !set.hasPart(state, part)).toList());
             if (!missing.isEmpty()) {
-                ClaimLog.await(log.commit(new ClaimChange.Link(set, missing)));
+                ClaimLog.await(log.commit(new ClaimChange.LinkParts(set, missing)));
             }
         }
     }

@@ -105,10 +105,10 @@ final class RootSurvey {
     }
 
     private void open(List<ShardSet> sets) {
-        List<ClaimChange.Link> unknown = log.readNow(state -> sets.stream()
+        List<ClaimChange.LinkParts> unknown = log.readNow(state -> sets.stream()
                 .filter(set -> !set.isLinked(state) && ShardTask.find(state, set).isEmpty())
                 .filter(set -> set.isUsedBy(state.get(set.root()).orElse(null)))
-                .map(set -> new ClaimChange.Link(set, List.of())).toList());
+                .map(set -> new ClaimChange.LinkParts(set, List.of())).toList());
         ClaimLog.await(log.commitAll(unknown));
     }
 }

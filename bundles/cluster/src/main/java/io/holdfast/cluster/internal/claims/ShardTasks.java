@@ -120,7 +120,7 @@ final class ShardTasks {
         }
         forEachPart(set, parts -> {
             restoreMissing(parts);
-            ClaimLog.await(log.commitAll(parts.stream().map(ClaimChange.Follow::new).toList()));
+            ClaimLog.await(log.commitAll(parts.stream().map(ClaimChange.UpdatePart::new).toList()));
             refit(parts);
         });
         finish(task);
@@ -158,7 +158,7 @@ final class ShardTasks {
             if (!isUnshared && !knowsAllParts()) {
                 return false;
             }
-            ClaimLog.await(log.commitAll(parts.stream().map(part -> new ClaimChange.Release(set, part, clock.instant())).toList()));
+            ClaimLog.await(log.commitAll(parts.stream().map(part -> new ClaimChange.ReleasePart(set, part, clock.instant())).toList()));
             refit(parts);
             return true;
         });
@@ -168,7 +168,7 @@ final class ShardTasks {
     }
 
     private void finish(ShardTask task) {
-        ClaimLog.await(log.commit(new ClaimChange.Finish(task.set(), task.generation())));
+        ClaimLog.await(log.commit(new ClaimChange.FinishTask(task.set(), task.generation())));
     }
 
     private void restoreMissing(List<Cid> parts) {

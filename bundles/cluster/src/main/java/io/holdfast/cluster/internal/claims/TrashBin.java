@@ -59,7 +59,7 @@ public final class TrashBin implements TrashService {
     }
 
     private Feed<RemovedPin> scan(Instant since, BiPredicate<State, Cid> isWanted) {
-        Instant oldest = clock.instant().minus(Trash.KEPT);
+        Instant oldest = clock.instant().minus(Trash.MAX_AGE);
         return new TrashFeed(log, reader, new TrashScan(since.isBefore(oldest) ? oldest : since),
                 (state, removed) -> !isPart(removed.pin()) && isWanted.test(state, removed.pin().cid()));
     }
@@ -88,7 +88,7 @@ public final class TrashBin implements TrashService {
     @Override
     public CompletionStage<Pin> restore(Cid cid) {
         return mayRestore().thenCompose(v -> log.read(state -> Trash.find(state, cid))).thenCompose(found -> {
-            RemovedPin removed = found.filter(one -> !one.removedAt().isBefore(clock.instant().minus(Trash.KEPT)))
+            RemovedPin removed = found.filter(one -> !one.removedAt().isBefore(clock.instant().minus(Trash.MAX_AGE)))
                     .orElseThrow(() -> notInTrash(cid));
             if (isPart(removed.pin())) {
                 throw new ClusterException.Refused(cid + ": found a " + removed.pin().type().text() + ", expected the content's root CID");

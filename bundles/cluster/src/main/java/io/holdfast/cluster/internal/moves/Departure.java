@@ -97,7 +97,8 @@ final class Departure {
         List<Pin> named = pins.read(PinPages.on(self), null, 1).pins();
         boolean isMoving = !named.isEmpty() && allocations.judge(allocations.members(), placer -> placer.isAnotherThinkable(named.get(0)));
         int asked = round();
-        return tellKeeper().thenCompose(isLeaving -> isLeaving && !isMoving ? keeper.call(CopyKeeper::handOver).thenApply(String::isEmpty)
+        return tellKeeper().thenCompose(isLeaving -> isLeaving && !isMoving
+                ? keeper.call(CopyKeeper::checkHandOver).thenApply(String::isEmpty)
                 : completedFuture(false)).thenCompose(isDone -> conclude(asked, isDone, named.isEmpty()));
     }
 

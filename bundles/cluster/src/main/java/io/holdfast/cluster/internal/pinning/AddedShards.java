@@ -108,8 +108,8 @@ final class AddedShards implements ShardPins {
         Cid top = index.get(index.size() - 1).cid();
         return pinning.find(root).thenCompose(existing -> {
             Pin pin = pinning.prepared(new Pin(root, options, PinType.META, List.of(), 0, top, Times.ZERO), existing.orElse(null));
-            return pinning.log().isKept()
-                    .thenCompose(isKept -> isKept ? completeWithClaims(pin, index) : completeWithoutClaims(pin, existing, index));
+            return pinning.log().isSupported()
+                    .thenCompose(isSupported -> isSupported ? completeWithClaims(pin, index) : completeWithoutClaims(pin, existing, index));
         });
     }
 
@@ -120,11 +120,11 @@ final class AddedShards implements ShardPins {
         List<Cid> parts = Stream.concat(nodes(index).stream(), shards(index).stream()).toList();
         CompletionStage<Void> linked = ShardedContent.each(nodes(index), node -> pinNode(node, root.cid(), limited));
         for (int from = 0; from < parts.size(); from += LINKS_PER_CHANGE) {
-            ClaimChange link = new ClaimChange.Link(set, parts.subList(from, Math.min(parts.size(), from + LINKS_PER_CHANGE)));
+            ClaimChange link = new ClaimChange.LinkParts(set, parts.subList(from, Math.min(parts.size(), from + LINKS_PER_CHANGE)));
             linked = linked.thenCompose(v -> retried(() -> pinning.log().commit(link), RETRIES));
         }
         return linked.thenCompose(v -> ShardedContent.each(parts, part -> done(stillPinned(part))))
-                .thenCompose(v -> retried(() -> pinning.log().commit(new ClaimChange.Complete(root)), RETRIES))
+                .thenCompose(v -> retried(() -> pinning.log().commit(new ClaimChange.CompleteUpload(root)), RETRIES))
                 .thenCompose(v -> pinning.confirmType(root))
                 .thenCompose(v -> pinning.upkeep().settleParts());
     }

@@ -99,8 +99,8 @@ public final class PinPatcher {
 
     private CompletionStage<Pin> patchRoot(Pin wanted, PinPatch patch, boolean moves, List<PeerId> preferred) {
         refuse(!preferred.isEmpty(), "found peers for sharded content, expected a rule in the metadata " + PlaceRule.KEY);
-        return log.isKept().thenCompose(isKept -> {
-            refuse(!isKept && (moves || patch.expireAt() != null),
+        return log.isSupported().thenCompose(isSupported -> {
+            refuse(!isSupported && (moves || patch.expireAt() != null),
                     "cannot change the shards of " + wanted.cid() + ": the consensus, the State or a member does not keep claims");
             // fails if no shard could be placed like this
             return moves ? allocations.place(wanted, null) : CompletableFuture.completedFuture(wanted);

@@ -144,13 +144,13 @@ public final class Pinning {
 
     /** Without claims nothing remembers the shards of a root that has gone, so they go first. */
     private CompletionStage<Void> removeRoot(Pin root) {
-        return log.isKept().thenCompose(isKept -> isKept ? remove(root.cid()).thenCompose(v -> upkeep.settleParts())
+        return log.isSupported().thenCompose(isSupported -> isSupported ? remove(root.cid()).thenCompose(v -> upkeep.settleParts())
                 : shards.unpin(root.reference()).thenCompose(v -> remove(root.cid())));
     }
 
     /** As {@link io.holdfast.spi.cluster.Cluster#unpinReplaced}. */
     public CompletionStage<Pin> unpinReplaced(Cid cid, Cid by) {
-        return log.isKept().thenCompose(isKept -> !isKept ? unpin(cid) : get(cid).thenCompose(pin -> {
+        return log.isSupported().thenCompose(isSupported -> !isSupported ? unpin(cid) : get(cid).thenCompose(pin -> {
             checkWritable();
             PinRules.checkUnpin(pin, clock.instant());
             return timed(log.commit(new ClaimChange.Replace(cid, by, clock.instant()))).thenApply(v -> pin);
@@ -160,7 +160,7 @@ public final class Pinning {
     /** Ends what has expired of this CID's pin. With claims each member checks the time again, so a concurrent pin wins. */
     public CompletionStage<?> expire(Cid cid, Instant now) {
         return get(cid).thenCompose(pin -> !pin.expiredAt(now) ? CompletableFuture.completedFuture(null)
-                : (pin.type() == PinType.DATA ? log.isTaken() : log.isKept())
+                : (pin.type() == PinType.DATA ? log.isTaken() : log.isSupported())
                         .thenCompose(hasClaims -> hasClaims ? upkeep.expire(pin, now) : unpin(cid).thenAccept(gone -> {})));
     }
 

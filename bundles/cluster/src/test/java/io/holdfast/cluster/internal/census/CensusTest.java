@@ -18,15 +18,15 @@ import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinFilter;
 import io.holdfast.model.TrackerStatus;
-import io.holdfast.spi.census.Copy;
 import io.holdfast.spi.census.CopyCount;
 import io.holdfast.spi.census.CopyQuery;
 import io.holdfast.spi.census.CopyStatus;
+import io.holdfast.spi.census.MemberCopy;
 import io.holdfast.spi.census.PinReport;
 import io.holdfast.spi.census.Safety;
 import io.holdfast.spi.consensus.Reallocation;
 import io.holdfast.spi.copy.CopyKeeper;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.stream.Feeds;
 import io.holdfast.testkit.placement.AllocatorContract;
 import io.holdfast.testkit.state.TestPins;
@@ -122,7 +122,7 @@ class CensusTest {
         cluster.record(B, rotten, "a block is missing", "");
         assertThat(cluster.unsafe()).isEqualTo(
                 Map.of(one, Safety.SHORT, rotten, Safety.LOST, vanished, Safety.LOST, never, Safety.NEVER_ARRIVED, onRemoved, Safety.LOST));
-        assertThat(cluster.report(one).copies().shortages()).containsExactly(new Copy(B, CopyStatus.DAMAGED, "a block is altered"));
+        assertThat(cluster.report(one).copies().shortages()).containsExactly(new MemberCopy(B, CopyStatus.DAMAGED, "a block is altered"));
         assertThat(lacking(CopyStatus.DAMAGED, null)).containsExactlyInAnyOrder(one, rotten);
     }
 
@@ -143,7 +143,7 @@ class CensusTest {
         cluster.put(moving.withOptions(moving.options().withMetadata(Map.of(Reallocation.MARK, A.toString()))));
         cluster.pin(3, List.of(A, B), PINNED, PINNED);
         assertThat(cluster.reasons()).containsExactly("1 unallocated");
-        assertThat(get(cluster.census.count()).orElseThrow().shares()).containsEntry(A, new CopyCount.Share(2, 1, 1));
+        assertThat(get(cluster.census.count()).orElseThrow().byPeer()).containsEntry(A, new CopyCount.PeerTotals(2, 1, 1));
     }
 
     @Test
@@ -178,7 +178,7 @@ class CensusTest {
         assertThat(cluster.report(own)).extracting(PinReport::size, PinReport::verifiedAt).containsExactly(5L, null);
         assertThat(cluster.report(remote).size()).isEqualTo(77);
         Instant at = Instant.parse("2026-01-02T03:04:05Z");
-        cluster.peer(B).records.put(remote, new CopyState(remote, 80, at, "", "", null));
+        cluster.peer(B).records.put(remote, new CopyRecord(remote, 80, at, "", "", null));
         assertThat(cluster.report(remote)).extracting(PinReport::size, PinReport::verifiedAt).containsExactly(80L, at);
         assertThat(get(cluster.census.report(TestPins.cid(99)))).isEmpty();
     }

@@ -21,7 +21,7 @@ import io.holdfast.spi.census.ReportPage;
 import io.holdfast.spi.census.Safety;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.copy.CopyKeeper;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.copy.KeeperStatus;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.metric.MetricSink;
@@ -78,7 +78,7 @@ final class TestMembers implements AutoCloseable {
     static final class Peer {
         final PeerId id;
         final NavigableMap<Cid, TrackerStatus> statuses = new ConcurrentSkipListMap<>();
-        final NavigableMap<Cid, CopyState> records = new ConcurrentSkipListMap<>();
+        final NavigableMap<Cid, CopyRecord> records = new ConcurrentSkipListMap<>();
         /** How many statuses it has listed. */
         final AtomicInteger listed = new AtomicInteger();
         volatile Member.Health health = Member.Health.UP;
@@ -106,7 +106,7 @@ final class TestMembers implements AutoCloseable {
             return statuses.values().stream().collect(Collectors.groupingBy(status -> status, Collectors.counting()));
         }
 
-        List<CopyState> page(Cid after, int max, Function<CopyState, String> mark) {
+        List<CopyRecord> page(Cid after, int max, Function<CopyRecord, String> mark) {
             return (after == null ? records : records.tailMap(after, false)).values().stream().filter(copy -> !mark.apply(copy).isEmpty())
                     .limit(max).toList();
         }
@@ -144,7 +144,7 @@ final class TestMembers implements AutoCloseable {
     }
 
     void record(PeerId peer, Cid cid, String damage, String keptFor) {
-        peer(peer).records.put(cid, new CopyState(cid, -1, null, damage, keptFor, Instant.EPOCH));
+        peer(peer).records.put(cid, new CopyRecord(cid, -1, null, damage, keptFor, Instant.EPOCH));
     }
 
     private static <T> T stub(Class<T> type, BiFunction<String, Object[], Object> answer) {
@@ -165,11 +165,12 @@ final class TestMembers implements AutoCloseable {
     private Object keeper(String method, Object[] args) {
         Peer peer = peer((PeerId) args[0]);
         return switch (method) {
-            case "states" -> ((List<?>) args[1]).stream().map(cid -> peer.records.getOrDefault(cid, CopyState.unknown((Cid) cid))).toList();
-            case "damaged" -> peer.page((Cid) args[1], (int) args[2], CopyState::damage);
-            case "kept" -> peer.page((Cid) args[1], (int) args[2], CopyState::keptFor);
-            case "status" -> new KeeperStatus(peer.page(null, Integer.MAX_VALUE, CopyState::damage).size(),
-                    peer.page(null, Integer.MAX_VALUE, CopyState::keptFor).size(), "",
+            case "records" -> ((List<?>) args[1]).stream()
+                    .map(cid -> peer.records.getOrDefault(cid, CopyRecord.unknown((Cid) cid))).toList();
+            case "damaged" -> peer.page((Cid) args[1], (int) args[2], CopyRecord::damage);
+            case "kept" -> peer.page((Cid) args[1], (int) args[2], CopyRecord::keptFor);
+            case "status" -> new KeeperStatus(peer.page(null, Integer.MAX_VALUE, CopyRecord::damage).size(),
+                    peer.page(null, Integer.MAX_VALUE, CopyRecord::keptFor).size(), "",
                     new KeeperStatus.Scrub(null, null, false, 0, 0, 0, 0));
             default -> throw new UnsupportedOperationException(method);
         };

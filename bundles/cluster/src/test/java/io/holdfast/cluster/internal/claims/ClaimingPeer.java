@@ -54,7 +54,7 @@ final class ClaimingPeer implements Consensus, AutoCloseable {
     volatile Predicate<ClaimChange> fails = change -> false;
     /** Runs once, before the next change. */
     volatile Runnable interloper;
-    volatile boolean keepsClaims = true;
+    volatile boolean supportsClaims = true;
     volatile boolean leads = true;
     volatile ClusterCore core;
     private volatile Duration ahead = Duration.ZERO;
@@ -126,8 +126,8 @@ final class ClaimingPeer implements Consensus, AutoCloseable {
     }
 
     @Override
-    public boolean keepsClaims() {
-        return keepsClaims;
+    public boolean supportsClaims() {
+        return supportsClaims;
     }
 
     @Override

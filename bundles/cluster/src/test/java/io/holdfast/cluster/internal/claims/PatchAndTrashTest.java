@@ -68,8 +68,8 @@ class PatchAndTrashTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aMoveKeepsTheOtherOptions(boolean keepsClaims) {
-        peer.keepsClaims = keepsClaims;
+    void aMoveKeepsTheOtherOptions(boolean supportsClaims) {
+        peer.supportsClaims = supportsClaims;
         Pin before = pin(X, OPTIONS.withExpireAt(peer.now().plusSeconds(3600)));
         for (PeerId to : List.of(OTHER, THIRD)) {
             assertThat(patch(metadata(PlaceRule.KEY, "peer:" + to)).allocations()).containsExactly(to);
@@ -213,7 +213,7 @@ class PatchAndTrashTest {
         pin(X, OPTIONS);
         get(peer.core.unpin(X));
         peer.leads = false;
-        peer.restartAfter(Trash.KEPT.plusHours(1));
+        peer.restartAfter(Trash.MAX_AGE.plusHours(1));
         assertThat(trash()).isEmpty();
         assertThatThrownBy(() -> get(peer.trash().restore(X))).isInstanceOf(ClusterException.NotFound.class);
         peer.leads = true;

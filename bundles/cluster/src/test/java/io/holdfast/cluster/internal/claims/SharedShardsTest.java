@@ -120,10 +120,10 @@ class SharedShardsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aSharedShardGoesWithItsLastRoot(boolean wasImportedWithClaims) {
-        peer.keepsClaims = wasImportedWithClaims;
+        peer.supportsClaims = wasImportedWithClaims;
         importRoot(ONE, SINGLE.withReplication(2, 2), SHARED, OF_ONE);
         importRoot(TWO, SINGLE, SHARED, OF_TWO);
-        peer.keepsClaims = true;
+        peer.supportsClaims = true;
 
         get(peer.core.unpin(TWO));
         assertThat(shards()).containsExactlyInAnyOrder(SHARED, OF_ONE);
@@ -135,10 +135,10 @@ class SharedShardsTest {
 
     @Test
     void aSharedShardOutlivesTheExpiryOfOneRoot() {
-        peer.keepsClaims = false;
+        peer.supportsClaims = false;
         importRoot(ONE, SINGLE, SHARED, OF_ONE);
         importRoot(TWO, SINGLE.withExpireAt(peer.now().plusSeconds(3600)), SHARED, OF_TWO);
-        peer.keepsClaims = true;
+        peer.supportsClaims = true;
         peer.restartAfter(Duration.ofHours(2));
 
         until("the expired root and its own parts have gone", () -> peer.state.count() == 4);
@@ -218,7 +218,7 @@ class SharedShardsTest {
     void theLeaderFinishesAnUnpinAfterACrash() {
         Cid root = add(600_000);
         AtomicInteger released = new AtomicInteger();
-        peer.fails = change -> change instanceof ClaimChange.Release && released.incrementAndGet() > 1;
+        peer.fails = change -> change instanceof ClaimChange.ReleasePart && released.incrementAndGet() > 1;
         get(peer.core.unpin(root));
         assertThat(shards()).isNotEmpty();
         peer.restartAfter(Duration.ZERO);
@@ -227,7 +227,7 @@ class SharedShardsTest {
 
     @Test
     void anUploadThatFailsAtItsRootLeavesNoPinAndNoTrash() {
-        peer.fails = change -> change instanceof ClaimChange.Complete;
+        peer.fails = change -> change instanceof ClaimChange.CompleteUpload;
         assertThatThrownBy(() -> add(600_000)).hasMessage("killed");
         until("its parts have gone", () -> peer.state.count() == 0);
         assertThat(new TrashScan(Instant.EPOCH).next(peer.state, 10)).isEmpty();
@@ -235,7 +235,7 @@ class SharedShardsTest {
 
     @Test
     void shardsOfACompleteUploadAreNotAbandoned() {
-        peer.fails = change -> change instanceof ClaimChange.Follow;
+        peer.fails = change -> change instanceof ClaimChange.UpdatePart;
         add(600_000);
         List<Cid> shards = shards();
         assertThat(pins(PinType.SHARD)).isNotEmpty().allMatch(pin -> pin.options().metadata().containsKey(ShardSet.UPLOAD_MARK));
@@ -263,7 +263,7 @@ class SharedShardsTest {
     @Test
     void anUploadThatHasNotSeenThePlainPinIsRefused() {
         peer.fails = change -> {
-            if (change instanceof ClaimChange.Complete complete) {
+            if (change instanceof ClaimChange.CompleteUpload complete) {
                 get(ClaimLog.pin(peer, Pin.of(complete.root().cid(), SINGLE)));
             }
             return false;

@@ -97,7 +97,7 @@ public final class LocalConsensus implements Consensus {
     }
 
     @Override
-    public boolean keepsClaims() {
+    public boolean supportsClaims() {
         return true;
     }
 

@@ -9,30 +9,30 @@ import org.jspecify.annotations.NullMarked;
 /** What this peer's State says about claims, remembered so that a change need not read it. Thread-safe. */
 @NullMarked
 final class ClaimSupport {
-    private volatile boolean isKept;
-    private volatile boolean isInUse;
+    private volatile boolean isSupported;
+    private volatile boolean isEnabled;
 
     /** Reads the State, which may be another one than before. */
     void read(State state) {
-        isKept = Claims.areKept(state);
-        isInUse = Claims.areInUse(state);
+        isSupported = Claims.areSupported(state);
+        isEnabled = Claims.areEnabled(state);
     }
 
     /** Whether the State can keep claims. */
-    boolean isKept() {
-        return isKept;
+    boolean isSupported() {
+        return isSupported;
     }
 
     /** Whether the log has had a change of claims. All members knew claims then, so one that is away now knows them too. */
-    boolean isInUse() {
-        return isInUse;
+    boolean isEnabled() {
+        return isEnabled;
     }
 
     /** Notes in the State that this entry changed claims, unless an earlier one did. */
     void used(PinsetWriter writer, long position) {
-        if (!isInUse) {
-            writer.add(new ClaimChange.Begin(), position);
-            isInUse = true;
+        if (!isEnabled) {
+            writer.add(new ClaimChange.Enable(), position);
+            isEnabled = true;
         }
     }
 }

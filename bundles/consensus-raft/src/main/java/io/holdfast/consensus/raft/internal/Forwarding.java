@@ -124,13 +124,13 @@ final class Forwarding implements Route, Receiver {
     }
 
     /** Whether every other member keeps claims. @param assumed the answer for a member that has not told this peer */
-    boolean othersKeepClaims(boolean assumed) {
+    boolean othersSupportClaims(boolean assumed) {
         return allKnow(CLAIMS, assumed ? CLAIMS : 0);
     }
 
     /** Sets what the next {@link #greet} tells the others. */
-    void announce(boolean keepsClaims) {
-        byte version = keepsClaims ? CLAIMS : REQUESTS;
+    void announce(boolean supportsClaims) {
+        byte version = supportsClaims ? CLAIMS : REQUESTS;
         if (version != announced) {
             announced = version;
             told.clear();

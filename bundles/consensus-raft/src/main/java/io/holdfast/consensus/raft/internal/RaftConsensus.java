@@ -177,14 +177,14 @@ public final class RaftConsensus implements Consensus, MetricSource {
     }
 
     @Override
-    public boolean keepsClaims() {
+    public boolean supportsClaims() {
         RaftPeer p = seat.peer();
-        return p != null && p.keepsClaims();
+        return p != null && p.supportsClaims();
     }
 
     @Override
     public CompletionStage<Void> claim(ClaimChange change) {
-        return begin(p -> p.keepsClaims() ? p.claim(change)
+        return begin(p -> p.supportsClaims() ? p.claim(change)
                 : CompletableFuture.failedFuture(new ClusterException.NotReady("not every member keeps claims", RETRY_AFTER)));
     }
 
@@ -261,7 +261,7 @@ public final class RaftConsensus implements Consensus, MetricSource {
     }
 
     @Override
-    public Optional<PinsetComparison> comparison() {
+    public Optional<PinsetComparison> pinsetComparison() {
         return comparisons.last();
     }
 

@@ -112,7 +112,7 @@ final class RaftPeer {
             route = new Forwarding(channel, raft, applied, this::leaderChanged);
             channel.setReceiver(route);
             claims.read(state);
-            route.announce(claims.isKept());
+            route.announce(claims.isSupported());
             proposals = new Proposals(route, MOST_IN_FLIGHT, settings.network(), CLOCK, this::answer);
             changes = new Changes(proposals, () -> route.leader() != null, raft::commitIndex, settings, MOST_IN_FLIGHT, CLOCK, this::answer);
             ties = new ClusterTies(self, raft, route, circle, folder, settings, CLOCK, this::answer);
@@ -192,7 +192,7 @@ final class RaftPeer {
     private void readClaimSupport() {
         try {
             claims.read(state);
-            route.announce(claims.isKept());
+            route.announce(claims.isSupported());
             route.greet();
         } catch (ClusterException e) {
             LOG.debug("the next State that serves tells whether it keeps claims: {}", e.getMessage());
@@ -287,9 +287,9 @@ final class RaftPeer {
     }
 
     /** Before the first change of claims this peer must be up to date, or it might not know all members. */
-    boolean keepsClaims() {
-        boolean isInUse = claims.isInUse();
-        return claims.isKept() && route.othersKeepClaims(isInUse) && (isInUse || (isMember() && raft.isCurrent()));
+    boolean supportsClaims() {
+        boolean isEnabled = claims.isEnabled();
+        return claims.isSupported() && route.othersSupportClaims(isEnabled) && (isEnabled || (isMember() && raft.isCurrent()));
     }
 
     CompletionStage<Void> claim(ClaimChange change) {

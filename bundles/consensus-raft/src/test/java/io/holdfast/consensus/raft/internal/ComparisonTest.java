@@ -67,7 +67,8 @@ class ComparisonTest {
 
     private static void awaits(LiveMember member, Result result) {
         until(member.id() + " " + result,
-                () -> member.consensus.isReady() && member.consensus.comparison().map(PinsetComparison::result).orElse(null) == result);
+                () -> member.consensus.isReady()
+                        && member.consensus.pinsetComparison().map(PinsetComparison::result).orElse(null) == result);
     }
 
     private static void awaitsRepair(LiveMember member) {
@@ -125,7 +126,7 @@ class ComparisonTest {
         long term = wrong.consensus.log().orElseThrow().term();
         LiveMember other = follower();
         other.stop();
-        until("it has missed the other", () -> wrong.consensus.comparison().orElseThrow().detail().contains("is not connected"));
+        until("it has missed the other", () -> wrong.consensus.pinsetComparison().orElseThrow().detail().contains("is not connected"));
         missEntries(wrong);
         // a member that comes makes all compare
         other.start(LiveMember.ids(all));

@@ -40,21 +40,21 @@ class RaftClaimsTest {
         members = LiveMember.founded(data, 3);
         LiveMember first = members.get(0);
         LiveMember last = members.get(2);
-        until("all have greeted each other", () -> members.stream().allMatch(member -> member.consensus.keepsClaims()));
+        until("all have greeted each other", () -> members.stream().allMatch(member -> member.consensus.supportsClaims()));
         done(first.consensus.claim(new ClaimChange.Put(TestPins.pin(1))));
         until("all have the pin", () -> members.stream().allMatch(member -> member.state.count() == 1));
 
         last.stop();
         first.stop();
         RaftPeers.ready(first.start(LiveMember.ids(members)).consensus);
-        assertThat(first.consensus.keepsClaims()).isTrue();
+        assertThat(first.consensus.supportsClaims()).isTrue();
         done(first.consensus.claim(new ClaimChange.Remove(TestPins.cid(1), NOW)));
         until("the other member has it in its trash", () -> Trash.find(members.get(1).state, TestPins.cid(1)).isPresent());
 
         last.consensus = RaftPeers.start(new TestParts().with(State.class, withoutRecords(last.state)), last.node, last.host,
                 RaftPeers.settings(LiveMember.ids(members)), changes -> {});
-        until("nobody writes claims", () -> members.stream().noneMatch(member -> member.consensus.keepsClaims()));
-        assertThat(LiveMember.failure(first.consensus.claim(new ClaimChange.Begin()))).isInstanceOf(ClusterException.NotReady.class);
+        until("nobody writes claims", () -> members.stream().noneMatch(member -> member.consensus.supportsClaims()));
+        assertThat(LiveMember.failure(first.consensus.claim(new ClaimChange.Enable()))).isInstanceOf(ClusterException.NotReady.class);
         until("it has applied the unpin all the same", () -> last.state.count() == 0);
     }
 

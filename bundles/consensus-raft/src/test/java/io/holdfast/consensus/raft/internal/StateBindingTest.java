@@ -60,7 +60,7 @@ class StateBindingTest {
 
         State foreign = stored(7);
         RaftConsensus refusing = start(node, foreign);
-        assertThat(refusing.comparison().orElseThrow().result()).isEqualTo(PinsetComparison.Result.DIFFERS);
+        assertThat(refusing.pinsetComparison().orElseThrow().result()).isEqualTo(PinsetComparison.Result.DIFFERS);
         assertThat(refusing.reasonToKeep(cid(1)).orElseThrow()).contains("does not belong to this peer's raft log");
         assertThat(LiveMember.failure(refusing.unpin(cid(1)))).isInstanceOf(ClusterException.NotReady.class);
         stop(refusing);

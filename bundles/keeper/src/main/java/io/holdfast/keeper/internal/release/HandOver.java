@@ -56,7 +56,7 @@ public final class HandOver {
         }
     }
 
-    /** As {@link CopyKeeper#handOver}. */
+    /** As {@link CopyKeeper#checkHandOver}. */
     public String advance(IpfsConnector serving) {
         awaitsTransfer = GuardedConnector.hasOldStores(serving);
         if (awaitsTransfer || !serving.equals(scanned)) {

@@ -6,7 +6,7 @@ import io.holdfast.model.msgpack.Msgpack;
 import io.holdfast.model.msgpack.MsgpackCodec;
 import io.holdfast.model.msgpack.MsgpackReader;
 import io.holdfast.model.msgpack.MsgpackWriter;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.copy.KeeperStatus;
 import io.holdfast.spi.rpc.RpcMethod;
 import io.holdfast.spi.rpc.RpcMethod.Unary;
@@ -49,10 +49,10 @@ public final class KeeperMethods {
             in -> new Selection(Msgpack.CID.read(in)));
     private static final MsgpackCodec<Cid> CID = tuple(1, KeeperMethods::cid, KeeperMethods::cid);
     private static final MsgpackCodec<Boolean> FLAG = tuple(1, MsgpackWriter::bool, MsgpackReader::bool);
-    private static final MsgpackCodec<CopyState> STATE = tuple(6,
+    private static final MsgpackCodec<CopyRecord> STATE = tuple(6,
             (out, s) -> cid(out, s.cid()).signed(s.size()).signed(millis(s.verifiedAt())).text(s.damage()).text(s.keptFor())
                     .signed(millis(s.since())),
-            in -> new CopyState(cid(in), in.signed(), time(in), in.text(), in.text(), time(in)));
+            in -> new CopyRecord(cid(in), in.signed(), time(in), in.text(), in.text(), time(in)));
     private static final MsgpackCodec<KeeperStatus> SUMMARY = tuple(10,
             (out, s) -> out.signed(s.damaged()).signed(s.kept()).text(s.leaving()).signed(millis(s.scrub().begun()))
                     .signed(millis(s.scrub().ended())).bool(s.scrub().isOnDemand()).signed(s.scrub().visited()).signed(s.scrub().total())
@@ -64,11 +64,11 @@ public final class KeeperMethods {
     public static final Unary<Question, String> CONFIRM = method("Confirm", QUESTION, Msgpack.TEXT);
     public static final Unary<Protect, Boolean> PROTECT = method("Protect", PROTECTION, FLAG);
     public static final Unary<Settle, Boolean> SETTLE = method("Settle", SETTLEMENT, FLAG);
-    public static final Unary<List<Cid>, List<CopyState>> STATES = method("States", list(CID), list(STATE));
-    public static final Unary<Page, List<CopyState>> DAMAGED = method("Damaged", PAGE, list(STATE));
-    public static final Unary<Page, List<CopyState>> KEPT = method("Kept", PAGE, list(STATE));
+    public static final Unary<List<Cid>, List<CopyRecord>> STATES = method("States", list(CID), list(STATE));
+    public static final Unary<Page, List<CopyRecord>> DAMAGED = method("Damaged", PAGE, list(STATE));
+    public static final Unary<Page, List<CopyRecord>> KEPT = method("Kept", PAGE, list(STATE));
     public static final Unary<Boolean, KeeperStatus> STATUS = method("Status", FLAG, SUMMARY);
-    public static final Unary<Cid, CopyState> VERIFY = method("Verify", CID, STATE);
+    public static final Unary<Cid, CopyRecord> VERIFY = method("Verify", CID, STATE);
     public static final Unary<Boolean, Boolean> SCRUB = method("Scrub", FLAG, FLAG);
     public static final Unary<Selection, Long> RELEASE = method("Release", SELECTION, Msgpack.INT);
     public static final Unary<Boolean, Long> PURGE = method("Purge", FLAG, Msgpack.INT);

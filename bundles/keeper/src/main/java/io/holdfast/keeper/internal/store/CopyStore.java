@@ -3,7 +3,7 @@ package io.holdfast.keeper.internal.store;
 import io.holdfast.model.Cid;
 import io.holdfast.model.msgpack.MsgpackReader;
 import io.holdfast.model.msgpack.MsgpackWriter;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.store.OrderedStores;
 import io.holdfast.spi.store.WriteBatch;
 import java.time.Instant;
@@ -84,12 +84,12 @@ public final class CopyStore implements AutoCloseable {
     }
 
     /** All records of this CID, for operators. */
-    public CopyState state(Cid cid) {
+    public CopyRecord state(Cid cid) {
         LastVerification last = verified.get(cid);
         Damage damage = damaged.get(cid);
         KeptCopy copy = kept.get(cid);
         Instant keptSince = copy == null ? null : Instant.ofEpochMilli(copy.since());
-        return new CopyState(cid, last == null ? -1 : last.bytes(), last == null ? null : Instant.ofEpochMilli(last.at()),
+        return new CopyRecord(cid, last == null ? -1 : last.bytes(), last == null ? null : Instant.ofEpochMilli(last.at()),
                 damage == null ? "" : damage.problem(), copy == null ? "" : copy.detail(),
                 damage == null ? keptSince : Instant.ofEpochMilli(damage.since()));
     }

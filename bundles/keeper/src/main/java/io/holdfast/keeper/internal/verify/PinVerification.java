@@ -10,7 +10,7 @@ import io.holdfast.model.Pin;
 import io.holdfast.model.PinType;
 import io.holdfast.spi.claim.ShardSet;
 import io.holdfast.spi.copy.CopyKeeper;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.NullMarked;
@@ -28,7 +28,7 @@ public final class PinVerification {
     }
 
     /** As {@link CopyKeeper#verify}. */
-    public CompletionStage<CopyState> verify(Cid cid) {
+    public CompletionStage<CopyRecord> verify(Cid cid) {
         Pin pin = context.peer().pin(cid);
         if (pin == null) {
             throw new ClusterException.NotFound("pin is not part of the pinset");
@@ -36,26 +36,26 @@ public final class PinVerification {
         return pin.type() == PinType.META ? verifyParts(pin) : verifyCopy(pin);
     }
 
-    private CompletionStage<CopyState> verifyCopy(Pin pin) {
+    private CompletionStage<CopyRecord> verifyCopy(Pin pin) {
         return verifier.verify(pin).thenApply(result -> context.store().state(pin.cid()));
     }
 
-    private CompletionStage<CopyState> verifyParts(Pin root) {
+    private CompletionStage<CopyRecord> verifyParts(Pin root) {
         ShardSet set = ShardSet.of(root).filter(parts -> context.peer().state().get(parts::isLinked)).orElse(null);
         if (set == null) {
             throw new ClusterException.Refused("the shards of " + root.cid() + " are not indexed, because an older version has added it:"
                     + " verify them by their own CIDs, or verify all pins");
         }
-        AtomicReference<CopyState> sum = new AtomicReference<>(CopyState.unknown(root.cid()));
+        AtomicReference<CopyRecord> sum = new AtomicReference<>(CopyRecord.unknown(root.cid()));
         return new ShardWalk(context, set).resume(part -> !context.peer().isAllocated(part) ? completedFuture("")
                 : verifyCopy(part).thenAccept(state -> sum.accumulateAndGet(state, PinVerification::add)).thenApply(added -> ""),
                 missing -> "").thenApply(done -> sum.get());
     }
 
     /** Adds up the sizes, and keeps the first damage. */
-    private static CopyState add(CopyState sum, CopyState part) {
+    private static CopyRecord add(CopyRecord sum, CopyRecord part) {
         boolean isFirstDamage = sum.damage().isEmpty() && !part.damage().isEmpty();
-        return new CopyState(sum.cid(), part.size() < 0 ? sum.size() : Math.max(0, sum.size()) + part.size(),
+        return new CopyRecord(sum.cid(), part.size() < 0 ? sum.size() : Math.max(0, sum.size()) + part.size(),
                 sum.verifiedAt() == null ? part.verifiedAt() : sum.verifiedAt(),
                 isFirstDamage ? "shard " + part.cid() + ": " + part.damage() : sum.damage(), "",
                 isFirstDamage ? part.since() : sum.since());

@@ -10,7 +10,7 @@ import io.holdfast.model.PinOptions;
 import io.holdfast.spi.claim.Trash;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.copy.CopyKeeper;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.state.State;
 import io.holdfast.spi.stream.Feed;
@@ -49,7 +49,7 @@ final class KeptContent {
 
     private List<Cid> recorded(@Nullable Cid after) {
         return await(peer.part(CopyKeeper.class).call(keeper -> keeper.kept(peer.id(), after, PinsetCopy.PAGE))).stream()
-                .map(CopyState::cid).toList();
+                .map(CopyRecord::cid).toList();
     }
 
     /**

@@ -5,7 +5,7 @@ import io.holdfast.model.PeerId;
 import io.holdfast.spi.claim.RemovedPin;
 import io.holdfast.spi.claim.Trash;
 import io.holdfast.spi.copy.CopyKeeper;
-import io.holdfast.spi.copy.CopyState;
+import io.holdfast.spi.copy.CopyRecord;
 import io.holdfast.spi.copy.KeeperStatus;
 import io.holdfast.spi.part.Part;
 import io.holdfast.spi.part.Parts;
@@ -30,7 +30,7 @@ final class LocalCopies {
 
     /** The record of one copy. The tracker's status is worth an answer without it, so this does not fail. */
     CompletionStage<Fields> of(Cid cid) {
-        return keeper.call(serving -> serving.states(self, List.of(cid))).thenApply(found -> fields(found.get(0)))
+        return keeper.call(serving -> serving.records(self, List.of(cid))).thenApply(found -> fields(found.get(0)))
                 .exceptionally(e -> new Fields());
     }
 
@@ -41,7 +41,7 @@ final class LocalCopies {
                 .thenCombine(named(serving.kept(self, null, limit)), (to, copies) -> to.put("kept_copies", copies)));
     }
 
-    private CompletionStage<List<Fields>> named(CompletionStage<List<CopyState>> copies) {
+    private CompletionStage<List<Fields>> named(CompletionStage<List<CopyRecord>> copies) {
         return copies.thenCompose(all -> state.call(pinset -> CompletableFuture.completedFuture(all.stream()
                 .map(copy -> fields(copy).put("cid", copy.cid()).put("since", copy.since()).put("name", name(pinset, copy.cid())))
                 .toList())));
@@ -53,7 +53,7 @@ final class LocalCopies {
                 .toString();
     }
 
-    private static Fields fields(CopyState copy) {
+    private static Fields fields(CopyRecord copy) {
         return new Fields().put("verified_at", copy.verifiedAt()).put("damage", copy.damage()).put("kept_for", copy.keptFor());
     }
 

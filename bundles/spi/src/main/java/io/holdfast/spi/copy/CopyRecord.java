@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param since      when the damage was found, or else since when the copy is kept; null if neither applies
  */
 @NullMarked
-public record CopyState(Cid cid, long size, @Nullable Instant verifiedAt, String damage, String keptFor, @Nullable Instant since) {
+public record CopyRecord(Cid cid, long size, @Nullable Instant verifiedAt, String damage, String keptFor, @Nullable Instant since) {
 
     /** A copy of which nothing is recorded. */
-    public static CopyState unknown(Cid cid) {
-        return new CopyState(cid, -1, null, "", "", null);
+    public static CopyRecord unknown(Cid cid) {
+        return new CopyRecord(cid, -1, null, "", "", null);
     }
 }

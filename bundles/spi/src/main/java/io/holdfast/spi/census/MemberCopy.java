@@ -11,4 +11,4 @@ import org.jspecify.annotations.Nullable;
  * @param detail the error, the damage, or why the copy is kept; may be empty
  */
 @NullMarked
-public record Copy(@Nullable PeerId peer, CopyStatus status, String detail) {}
+public record MemberCopy(@Nullable PeerId peer, CopyStatus status, String detail) {}
