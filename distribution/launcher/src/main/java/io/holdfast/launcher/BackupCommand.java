@@ -52,7 +52,8 @@ final class BackupCommand {
     }
 
     private static int restoreContent(Home home, CommandLine line, DataFolder data, Path backup) throws StartException, IOException {
-        int status = Offline.alone(home, data, Node.Scope.PINSET_AND_CONTENT, line.logLevel(), contentCommand(backup), System.out, System.err);
+        int status = Offline.alone(home, data, Node.Scope.PINSET_AND_CONTENT, line.logLevel(), contentCommand(backup), System.out,
+                System.err);
         if (status != 0) {
             System.err.println("holdfast: the pinset is restored, but not all of its content. To retry, type: holdfast --config "
                     + data.root() + " restore " + CONTENT_ONLY + " " + backup);
@@ -60,7 +61,8 @@ final class BackupCommand {
         return status;
     }
 
-    private static int restorePinset(Home home, CommandLine line, DataFolder data, Path backup, boolean force) throws StartException, IOException {
+    private static int restorePinset(Home home, CommandLine line, DataFolder data, Path backup, boolean force)
+            throws StartException, IOException {
         Restoration restoration = new Restoration(data.root());
         List<String> there = restoration.there();
         if (!there.isEmpty() && !force) {
@@ -73,7 +75,8 @@ final class BackupCommand {
                 restoration.expectContent(backup);
             }
             try (DataFolder fresh = DataFolder.open(staged)) {
-                status = Offline.alone(home, fresh, Node.Scope.PINSET, line.logLevel(), "restore " + ConsoleText.path(backup), System.out, System.err);
+                status = Offline.alone(home, fresh, Node.Scope.PINSET, line.logLevel(), "restore " + ConsoleText.path(backup), System.out,
+                        System.err);
             }
         } finally {
             if (status != 0) {

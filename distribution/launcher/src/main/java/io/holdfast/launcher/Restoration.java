@@ -27,7 +27,8 @@ final class Restoration {
     /** Names the backup whose content is still to be restored. The bundle {@code transfer} removes it. */
     static final String CONTENT_SOURCE = "restore.content";
     /** What a data folder's contents are; the rest can be made again, or is the daemon's. */
-    static final List<String> PIECES = List.of("service.json", "identity.json", "peerstore", "state", "tracker", "raft", DataFolder.RAFT_LOCATION,
+    static final List<String> PIECES = List.of("service.json", "identity.json", "peerstore", "state", "tracker", "raft",
+            DataFolder.RAFT_LOCATION,
             CONTENT_SOURCE);
     static final String NEW = "restore.new";
     static final String READY = "restore.ready";

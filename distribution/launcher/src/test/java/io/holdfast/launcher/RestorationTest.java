@@ -133,7 +133,8 @@ class RestorationTest {
         piece(folder, "state", "old");
         piece(folder, "raft.folder", "log\n");
         Files.createFile(Files.createDirectory(folder.resolve("log")).resolve("members"));
-        assertThatThrownBy(() -> Refetch.run(folder, List.of("address"), (data, out) -> 0)).hasMessageContaining("log in " + folder.resolve("log"));
+        assertThatThrownBy(() -> Refetch.run(folder, List.of("address"), (data, out) -> 0))
+                .hasMessageContaining("log in " + folder.resolve("log"));
         assertThat(folder.resolve("state")).exists();
         Files.move(folder.resolve("log"), folder.resolve("away"));
         assertThat(Refetch.run(folder, List.of("address"), (data, out) -> 0)).isZero();

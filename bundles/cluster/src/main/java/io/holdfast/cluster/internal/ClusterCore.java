@@ -25,7 +25,7 @@ import io.holdfast.cluster.internal.pinning.Expiration;
 import io.holdfast.cluster.internal.pinning.PinPatcher;
 import io.holdfast.cluster.internal.pinning.Pinning;
 import io.holdfast.cluster.internal.placement.Allocations;
-import io.holdfast.cluster.internal.placement.MemberCopies;
+import io.holdfast.cluster.internal.placement.TrackerHolderProbe;
 import io.holdfast.cluster.internal.requests.Requests;
 import io.holdfast.cluster.internal.rpc.CoreHandlers;
 import io.holdfast.model.AddedOutput;
@@ -166,7 +166,7 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
         this.lists = new MemberListing(node.id(), peers, clock);
         this.counts = new MemberCounts(node.id(), peers, state, tracker);
         this.paths = new Paths(node.id(), parts, clock);
-        Allocations allocations = new Allocations(node.id(), parts, new MemberCopies(node.id(), peers, tracker),
+        Allocations allocations = new Allocations(node.id(), parts, new TrackerHolderProbe(node.id(), peers, tracker),
                 () -> this.config.trust(), () -> this.config.repinDelay());
         this.pinning = new Pinning(node.id(), consensus, state, allocations,
                 new Additions(node.id(), peers, ipfs, allocations, new FirstCopy(parts, peers, clock)), () -> this.config, clock);
@@ -439,7 +439,8 @@ public final class ClusterCore implements Cluster, PinsetListener, RpcEndpoint, 
 
     @Override
     public Feed<GlobalPinInfo> statusAll(StatusQuery query, boolean local) {
-        return readPins(() -> local || config.followerMode() ? Feeds.map(own(query), GlobalPinInfo::of) : lists.status(query, () -> own(query)));
+        return readPins(() -> local || config.followerMode() ? Feeds.map(own(query), GlobalPinInfo::of)
+                : lists.status(query, () -> own(query)));
     }
 
     @Override

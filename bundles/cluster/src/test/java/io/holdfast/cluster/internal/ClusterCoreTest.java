@@ -401,7 +401,8 @@ class ClusterCoreTest {
         String cid = HexFormat.of().formatHex(Cid.ofRaw(new byte[size]).toBytes());
         int section = cid.length() / 2 + size;
         byte[] head = HexFormat.of().parseHex("3aa265726f6f747381d82a582500" + cid + "6776657273696f6e01"
-                + "%02x%02x%02x%02x".formatted(section & 0x7f | 0x80, section >> 7 & 0x7f | 0x80, section >> 14 & 0x7f | 0x80, section >> 21) + cid);
+                + "%02x%02x%02x%02x".formatted(section & 0x7f | 0x80, section >> 7 & 0x7f | 0x80, section >> 14 & 0x7f | 0x80,
+                        section >> 21) + cid);
         return ByteBuffer.allocate(head.length + size).put(head).array();
     }
 

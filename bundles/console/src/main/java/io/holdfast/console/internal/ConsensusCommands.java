@@ -84,7 +84,8 @@ final class ConsensusCommands {
         List<PeerStanding> peers = cluster.placement().map(p -> waiting.of(p.peers())).orElse(List.of());
         List<PeerStanding> found = peers.stream().filter(p -> p.name().equals(name) && members.contains(p.peer())).toList();
         if (found.size() != 1) {
-            throw new CommandException(command + ": found " + name + (found.isEmpty() ? "" : ", which is the name of " + found.size() + " peers")
+            throw new CommandException(command + ": found " + name + (found.isEmpty() ? ""
+                    : ", which is the name of " + found.size() + " peers")
                     + ", expected a member: " + members);
         }
         return found.get(0).peer();
@@ -106,7 +107,8 @@ final class ConsensusCommands {
             out.println("this peer has fetched the pinset again");
             cluster.formerPins().forEach(out::println);
         } else {
-            throw new CommandException("raft: found " + String.join(" ", what) + ", expected nothing, or refetch and a member's ID or name");
+            throw new CommandException("raft: found " + String.join(" ", what)
+                    + ", expected nothing, or refetch and a member's ID or name");
         }
     }
 

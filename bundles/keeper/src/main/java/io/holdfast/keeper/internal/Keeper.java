@@ -5,13 +5,13 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.holdfast.keeper.internal.loop.CidActivity;
 import io.holdfast.keeper.internal.loop.KeeperContext;
 import io.holdfast.keeper.internal.loop.KeeperLoop;
-import io.holdfast.keeper.internal.loop.LocalPeer;
+import io.holdfast.keeper.internal.loop.KeeperPeer;
 import io.holdfast.keeper.internal.release.AddProtection;
-import io.holdfast.keeper.internal.release.CatchUp;
 import io.holdfast.keeper.internal.release.ConnectorGate;
 import io.holdfast.keeper.internal.release.CopyConfirmer;
 import io.holdfast.keeper.internal.release.ForcedReleases;
 import io.holdfast.keeper.internal.release.HandOver;
+import io.holdfast.keeper.internal.release.PinsetSyncCheck;
 import io.holdfast.keeper.internal.release.ProofCollector;
 import io.holdfast.keeper.internal.release.ReleaseAttempts;
 import io.holdfast.keeper.internal.release.ReleasePolicy;
@@ -20,13 +20,13 @@ import io.holdfast.keeper.internal.release.ShardProofs;
 import io.holdfast.keeper.internal.rpc.KeeperMethods;
 import io.holdfast.keeper.internal.rpc.KeeperRpc;
 import io.holdfast.keeper.internal.store.CopyStore;
+import io.holdfast.keeper.internal.verify.CopyVerifier;
 import io.holdfast.keeper.internal.verify.DaemonRecheck;
 import io.holdfast.keeper.internal.verify.DamageLog;
 import io.holdfast.keeper.internal.verify.PinVerification;
 import io.holdfast.keeper.internal.verify.RepairRetries;
 import io.holdfast.keeper.internal.verify.Scrubber;
 import io.holdfast.keeper.internal.verify.TrackerWatch;
-import io.holdfast.keeper.internal.verify.Verifier;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
@@ -71,10 +71,10 @@ public final class Keeper implements CopyKeeper, RpcEndpoint, EventListener, Met
     private final KeeperContext context;
     private final KeeperLoop loop;
     private final KeeperRpc rpc;
-    private final CatchUp catchUp;
+    private final PinsetSyncCheck catchUp;
     private final DamageLog damages;
     private final TrackerWatch statuses;
-    private final Verifier verifier;
+    private final CopyVerifier verifier;
     private final ReleaseQueue queue;
     private final ConnectorGate gate;
     private final AddProtection adds;
@@ -98,12 +98,12 @@ public final class Keeper implements CopyKeeper, RpcEndpoint, EventListener, Met
     public Keeper(Setup setup) {
         loop = new KeeperLoop(setup.thread(), setup.clock());
         CopyStore store = new CopyStore(setup.stores());
-        context = new KeeperContext(LocalPeer.of(setup.self(), setup.parts()), loop, store, new CidActivity(loop, store.doubts()));
+        context = new KeeperContext(KeeperPeer.of(setup.self(), setup.parts()), loop, store, new CidActivity(loop, store.doubts()));
         rpc = new KeeperRpc(setup.self(), loop, setup.network());
-        catchUp = new CatchUp(context.peer(), loop);
+        catchUp = new PinsetSyncCheck(context.peer(), loop);
         damages = new DamageLog(context, setup.events());
         statuses = new TrackerWatch(context, damages);
-        verifier = new Verifier(context, damages);
+        verifier = new CopyVerifier(context, damages);
         ReleasePolicy policy = new ReleasePolicy(context.peer(), loop, catchUp, () -> setup.config().get().retention(),
                 store.kept().count() > 0);
         ReleaseAttempts attempts = new ReleaseAttempts(context, policy, new ShardProofs(context, policy, new ProofCollector(context, rpc)));
@@ -243,7 +243,7 @@ public final class Keeper implements CopyKeeper, RpcEndpoint, EventListener, Met
 
     @Override
     public CompletionStage<Boolean> protect(PeerId peer, Pin pin, long add) {
-        return rpc.call(peer, KeeperMethods.PROTECT, new KeeperMethods.Protect(LocalPeer.slim(pin), add), KeeperRpc.LONG_CALL,
+        return rpc.call(peer, KeeperMethods.PROTECT, new KeeperMethods.Protect(KeeperPeer.slim(pin), add), KeeperRpc.LONG_CALL,
                 () -> completedFuture(false));
     }
 

@@ -3,7 +3,7 @@ package io.holdfast.keeper.internal;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import io.holdfast.keeper.internal.rpc.Question;
+import io.holdfast.keeper.internal.rpc.ConfirmRequest;
 import io.holdfast.model.Cid;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
@@ -219,7 +219,7 @@ final class TestCluster implements AutoCloseable {
             }
             var handler = (RpcEndpoint.UnaryHandler<A, R>) keeper.handlers().stream().filter(h -> h.method().equals(method)).findFirst()
                     .orElseThrow();
-            CompletableFuture<Void> delay = argument instanceof Question question && question.verifies() ? proofsArrive
+            CompletableFuture<Void> delay = argument instanceof ConfirmRequest question && question.verifies() ? proofsArrive
                     : completedFuture(null);
             return handler.answer().apply(caller, method.argument().decode(method.argument().encode((A) argument)))
                     .thenCombine(delay, (reply, arrived) -> method.reply().decode(method.reply().encode(reply)));

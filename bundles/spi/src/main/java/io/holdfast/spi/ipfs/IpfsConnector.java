@@ -59,9 +59,9 @@ public interface IpfsConnector {
     }
 
     /**
-     * Replaces the missing and altered blocks of this pin with good ones from elsewhere, and pins it. The good blocks stay safe from garbage
-     * collection throughout, also if the repair fails or the process is killed: they may be the last ones. Fails if a block cannot be found.
-     * A retry is safe. The default calls {@link #pin}.
+     * Replaces the missing and altered blocks of this pin with good ones from elsewhere, and pins it. The good blocks stay safe from
+     * garbage collection throughout, also if the repair fails or the process is killed: they may be the last ones. Fails if a block cannot
+     * be found. A retry is safe. The default calls {@link #pin}.
      *
      * @param progress as for {@link #pin}; blocks that are only checked count too
      */

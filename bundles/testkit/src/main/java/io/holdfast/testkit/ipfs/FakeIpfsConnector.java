@@ -278,7 +278,8 @@ public final class FakeIpfsConnector implements IpfsConnector {
         for (int size : check.sizes()) {
             read = read.thenCompose(bytes -> pace.afterBlock(size).thenApply(v -> bytes + size));
         }
-        return read.thenApply(bytes -> check.problem().isEmpty() ? Verification.intact(bytes) : Verification.damaged(bytes, check.problem()));
+        return read.thenApply(bytes -> check.problem().isEmpty() ? Verification.intact(bytes)
+                : Verification.damaged(bytes, check.problem()));
     }
 
     /** Counts as a call of {@link #pin} if {@link BlockFaults#offerElsewhere} has offered all bad blocks. */

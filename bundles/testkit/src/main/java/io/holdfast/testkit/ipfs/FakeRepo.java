@@ -93,7 +93,8 @@ public final class FakeRepo {
     /** {@code repo/verify?drop=true}: it bypasses the cache. Returns the number of blocks that it has read. */
     synchronized int dropAltered() {
         List<Multihash> all = List.copyOf(blocks.keySet());
-        all.stream().filter(hash -> hash.verify(blocks.get(hash)) == Multihash.Verdict.DIFFERS).forEach(hash -> lose(Cid.v1(Cid.RAW, hash)));
+        all.stream().filter(hash -> hash.verify(blocks.get(hash)) == Multihash.Verdict.DIFFERS)
+                .forEach(hash -> lose(Cid.v1(Cid.RAW, hash)));
         return all.size();
     }
 

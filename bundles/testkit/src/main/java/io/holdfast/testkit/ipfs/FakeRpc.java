@@ -37,7 +37,8 @@ final class FakeRpc {
                 case "pin/ls" -> pinLs(call);
                 case "pin/add" -> pinAdd(call);
                 case "repo/version" -> call.answer(200, "{\"Version\":\"18\"}\n");
-                case "repo/verify" -> call.answer(200, "{\"Msg\":\"\",\"Progress\":1}\n".repeat(call.arg("drop").equals("true") ? repo.dropAltered() : 0));
+                case "repo/verify" -> call.answer(200,
+                        "{\"Msg\":\"\",\"Progress\":1}\n".repeat(call.arg("drop").equals("true") ? repo.dropAltered() : 0));
                 case "block/rm" -> blockRm(call);
                 case "pin/rm" -> {
                     Cid cid = cid(call.arg("arg"));

@@ -3,8 +3,8 @@ package io.holdfast.transfer.internal;
 import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.part.PartView;
 import io.holdfast.spi.part.Parts;
-import io.holdfast.transfer.internal.copy.Calls;
-import io.holdfast.transfer.internal.switching.Connectors;
+import io.holdfast.transfer.internal.copy.BlockingCalls;
+import io.holdfast.transfer.internal.switching.ConnectorVariants;
 import java.util.Comparator;
 import java.util.Optional;
 import org.osgi.framework.BundleContext;
@@ -12,7 +12,7 @@ import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceReference;
 
 /** Finds connectors in the service registry. A connector is a delayed component, so it runs for as long as anybody holds its service. */
-final class RegisteredConnectors implements Connectors {
+final class RegisteredConnectors implements ConnectorVariants {
     private final BundleContext context;
     private final Parts parts;
 
@@ -47,10 +47,10 @@ final class RegisteredConnectors implements Connectors {
     @Override
     public OpenConnector open(String variant) {
         ServiceReference<IpfsConnector> reference = find(variant)
-                .orElseThrow(() -> Calls.outage("the connector '" + variant + "' is not installed"));
+                .orElseThrow(() -> BlockingCalls.outage("the connector '" + variant + "' is not installed"));
         IpfsConnector service = context.getService(reference);
         if (service == null) {
-            throw Calls.outage("the connector '" + variant + "' does not start; the log says why");
+            throw BlockingCalls.outage("the connector '" + variant + "' does not start; the log says why");
         }
         return new OpenConnector() {
             @Override

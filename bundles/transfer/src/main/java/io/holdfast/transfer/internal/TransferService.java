@@ -18,10 +18,10 @@ import io.holdfast.transfer.internal.backup.ContentBackup;
 import io.holdfast.transfer.internal.backup.ContentRestore;
 import io.holdfast.transfer.internal.copy.BackgroundTransfer;
 import io.holdfast.transfer.internal.copy.BackgroundTransfer.BackOff;
-import io.holdfast.transfer.internal.copy.Calls;
+import io.holdfast.transfer.internal.copy.BlockingCalls;
 import io.holdfast.transfer.internal.copy.TransferPeer;
 import io.holdfast.transfer.internal.switching.ConnectorSwitches;
-import io.holdfast.transfer.internal.switching.Connectors;
+import io.holdfast.transfer.internal.switching.ConnectorVariants;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,7 +58,7 @@ public final class TransferService implements ContentTransfers, MetricSource {
     private final BackOff backOff;
     private final ContentRestore restore;
     private final ConnectorSwitches switches;
-    private final ExecutorService operator = Executors.newSingleThreadExecutor(Calls.threads("holdfast-transfer-end"));
+    private final ExecutorService operator = Executors.newSingleThreadExecutor(BlockingCalls.threads("holdfast-transfer-end"));
     private volatile @Nullable BackgroundTransfer unfinishedRestore;
     private @Nullable AutoCloseable subscription;
     private boolean isStopped;
@@ -69,7 +69,7 @@ public final class TransferService implements ContentTransfers, MetricSource {
                 BackOff.DEFAULT);
     }
 
-    TransferService(Node node, Parts parts, boolean isOffline, Connectors connectors, BackOff backOff) {
+    TransferService(Node node, Parts parts, boolean isOffline, ConnectorVariants connectors, BackOff backOff) {
         this.node = node;
         this.backOff = backOff;
         peer = new TransferPeer(node, parts, isOffline, () -> exchange);
@@ -119,7 +119,7 @@ public final class TransferService implements ContentTransfers, MetricSource {
 
     private boolean isHeldElsewhere(Pin pin) {
         Cluster members = cluster;
-        return members != null && Optional.ofNullable(Calls.await(members.status(pin.cid(), false)).peerMap()).stream()
+        return members != null && Optional.ofNullable(BlockingCalls.await(members.status(pin.cid(), false)).peerMap()).stream()
                 .flatMap(peers -> peers.values().stream()).anyMatch(peerStatus -> peerStatus.status() == TrackerStatus.PINNED);
     }
 

@@ -14,7 +14,7 @@ import io.holdfast.spi.transfer.Transfer;
 import io.holdfast.spi.transfer.Transfer.Phase;
 import io.holdfast.testkit.ipfs.DagPb.Block;
 import io.holdfast.transfer.internal.copy.BackgroundTransfer.BackOff;
-import io.holdfast.transfer.internal.switching.Connectors;
+import io.holdfast.transfer.internal.switching.ConnectorVariants;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ConnectorSwitchTest implements Connectors {
+class ConnectorSwitchTest implements ConnectorVariants {
     private static final Duration SHORT = Duration.ofMillis(5);
 
     private final MemoryDaemon embedded = new MemoryDaemon();

@@ -63,7 +63,8 @@ class PeersTest {
     @Test
     void former_pins_are_listed_with_the_held_unpins() throws Exception {
         rest.cluster.formerPins = List.of(new FormerPins(3, FakeCluster.NOW, Path.of("held.json")));
-        assertThat(rest.get("/unpins").body()).endsWith("\"former_pinsets\":[{\"held\":3,\"since\":\"2026-01-02T03:04:05Z\",\"file\":\"held.json\"}]}\n");
+        assertThat(rest.get("/unpins").body())
+                .endsWith("\"former_pinsets\":[{\"held\":3,\"since\":\"2026-01-02T03:04:05Z\",\"file\":\"held.json\"}]}\n");
         rest.cluster.formerPins = List.of();
     }
 
@@ -71,7 +72,8 @@ class PeersTest {
     void pinsets_that_differ_without_a_majority_are_a_warning() throws Exception {
         assertThat(rest.get("/health/pinset").body()).isEqualTo("{\"result\":\"none\",\"at\":\"\",\"detail\":\"\"}\n");
         rest.cluster.comparison = new PinsetComparison(PinsetComparison.Result.NO_MAJORITY, FakeCluster.NOW, "1 of 2");
-        assertThat(rest.get("/health/pinset").body()).isEqualTo("{\"result\":\"no_majority\",\"at\":\"2026-01-02T03:04:05Z\",\"detail\":\"1 of 2\"}\n");
+        assertThat(rest.get("/health/pinset").body())
+                .isEqualTo("{\"result\":\"no_majority\",\"at\":\"2026-01-02T03:04:05Z\",\"detail\":\"1 of 2\"}\n");
         assertThat(rest.get("/health/ready").body()).startsWith("{\"ready\":true,\"warnings\":[\"").endsWith("1 of 2\"]}\n");
         rest.cluster.comparison = null;
     }

@@ -21,9 +21,9 @@ final class AskedEvidence implements CopyEvidence {
 
     private record Question(PeerId peer, Cid cid) {}
 
-    AskedEvidence(MemberRecords records, List<Member> members, List<Pin> pins) {
+    AskedEvidence(MemberRecords records, List<CensusMember> members, List<Pin> pins) {
         List<Cid> cids = pins.stream().map(Pin::cid).toList();
-        members.stream().filter(Member::isReachable).map(Member::peer).forEach(peer -> {
+        members.stream().filter(CensusMember::isReachable).map(CensusMember::peer).forEach(peer -> {
             states.put(peer, records.get(peer, cids));
             pins.stream().filter(pin -> !pin.remoteFor(peer))
                     .forEach(pin -> statuses.put(new Question(peer, pin.cid()), records.status(peer, pin.cid())));

@@ -134,11 +134,11 @@ public final class CensusService implements Census, RpcEndpoint, MetricSource {
 
     @Override
     public List<Handler<?, ?>> handlers() {
-        return List.of(new UnaryHandler<>(MemberProbe.HEALTH, (caller, none) -> daemon.health().thenApply(Member.Health::name)),
+        return List.of(new UnaryHandler<>(MemberProbe.HEALTH, (caller, none) -> daemon.health().thenApply(CensusMember.Health::name)),
                 new UnaryHandler<>(DeclaredSizes.SIZES, (caller, cids) -> sizes.read(cids)));
     }
 
-    private Survey survey(List<Member> now, Set<PeerId> inFull) {
+    private Survey survey(List<CensusMember> now, Set<PeerId> inFull) {
         return new Survey(self, now, inFull, records, index);
     }
 

@@ -56,7 +56,8 @@ final class CopyCounter {
         }
     }
 
-    private record Basis(long position, List<Member> members, Map<PeerId, Map<TrackerStatus, Long>> statuses, List<List<Long>> keepers) {}
+    private record Basis(long position, List<CensusMember> members, Map<PeerId, Map<TrackerStatus, Long>> statuses,
+            List<List<Long>> keepers) {}
 
     private record Effort(long ended, long took) {
         static final Effort NONE = new Effort(0, 0);

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** Decides which copies of a pin count, and whether the pin is safe. Sharded roots have no copies: see {@link RootJudge}. */
 @NullMarked
 final class CopyJudge {
-    private final List<Member> members;
+    private final List<CensusMember> members;
     private final CopyEvidence evidence;
 
-    CopyJudge(List<Member> members, CopyEvidence evidence) {
+    CopyJudge(List<CensusMember> members, CopyEvidence evidence) {
         this.members = members;
         this.evidence = evidence;
     }
@@ -28,7 +28,7 @@ final class CopyJudge {
         List<MemberCopy> copies = new ArrayList<>();
         int allocated = 0;
         boolean hasVanished = false;
-        for (Member member : members) {
+        for (CensusMember member : members) {
             CopyRecord state = evidence.state(member.peer(), pin.cid());
             if (!pin.remoteFor(member.peer())) {
                 PinInfoShort status = evidence.status(member.peer(), pin.cid());
@@ -50,9 +50,9 @@ final class CopyJudge {
         return new PinCopies(pin, safety(copies, wanted, hasVanished || namesRemovedPeer), wanted, copies, null);
     }
 
-    private static MemberCopy allocatedCopy(Member member, @Nullable PinInfoShort info, @Nullable CopyRecord state) {
+    private static MemberCopy allocatedCopy(CensusMember member, @Nullable PinInfoShort info, @Nullable CopyRecord state) {
         if (info == null) {
-            return member.health() == Member.Health.DAEMON_DOWN
+            return member.health() == CensusMember.Health.DAEMON_DOWN
                     ? new MemberCopy(member.peer(), CopyStatus.DAEMON, "its IPFS daemon does not answer")
                     : new MemberCopy(member.peer(), CopyStatus.AWAY, "the peer does not answer");
         }
@@ -62,7 +62,7 @@ final class CopyJudge {
         CopyStatus status = switch (info.status()) {
             case PINNED -> CopyStatus.PINNED;
             case PIN_ERROR, UNEXPECTEDLY_UNPINNED, CLUSTER_ERROR -> CopyStatus.FAILED;
-            case PIN_QUEUED -> member.health() == Member.Health.FULL ? CopyStatus.FULL : CopyStatus.PINNING;
+            case PIN_QUEUED -> member.health() == CensusMember.Health.FULL ? CopyStatus.FULL : CopyStatus.PINNING;
             case PINNING -> CopyStatus.PINNING;
             case UNDEFINED, SHARDED, REMOTE, UNPINNED, UNPINNING, UNPIN_QUEUED, UNPIN_ERROR -> CopyStatus.BEHIND;
         };

@@ -22,8 +22,8 @@ final class DaemonProbe {
 
     private final Part<IpfsConnector> ipfs;
     private final Part<PinTracker> tracker;
-    private volatile Member.Health room = Member.Health.UP;
-    private CompletableFuture<Member.Health> measuring = CompletableFuture.completedFuture(room);
+    private volatile CensusMember.Health room = CensusMember.Health.UP;
+    private CompletableFuture<CensusMember.Health> measuring = CompletableFuture.completedFuture(room);
     private CompletableFuture<Boolean> asking = CompletableFuture.completedFuture(true);
     private long measuredAt = System.nanoTime() - ROOM_LIFETIME;
 
@@ -33,20 +33,21 @@ final class DaemonProbe {
     }
 
     /** Does not fail. */
-    synchronized CompletableFuture<Member.Health> health() {
+    synchronized CompletableFuture<CensusMember.Health> health() {
         if (asking.isDone()) {
             asking = ipfs.call(IpfsConnector::id).handle((id, e) -> e == null && id.error().isEmpty()).toCompletableFuture()
                     .completeOnTimeout(false, SHARED_SECONDS, TimeUnit.SECONDS);
         }
         return asking.copy().completeOnTimeout(false, ANSWER_MILLIS, TimeUnit.MILLISECONDS)
-                .thenCompose(isUp -> isUp ? room() : CompletableFuture.completedFuture(Member.Health.DAEMON_DOWN));
+                .thenCompose(isUp -> isUp ? room() : CompletableFuture.completedFuture(CensusMember.Health.DAEMON_DOWN));
     }
 
-    private synchronized CompletableFuture<Member.Health> room() {
+    private synchronized CompletableFuture<CensusMember.Health> room() {
         if (measuring.isDone() && System.nanoTime() - measuredAt >= ROOM_LIFETIME) {
             measuredAt = System.nanoTime();
             measuring = ipfs.call(IpfsConnector::capacity).thenCompose(this::isFull)
-                    .handle((isFull, e) -> room = e == null && isFull ? Member.Health.FULL : Member.Health.UP).toCompletableFuture();
+                    .handle((isFull, e) -> room = e == null && isFull ? CensusMember.Health.FULL : CensusMember.Health.UP)
+                    .toCompletableFuture();
         }
         return measuring.copy().completeOnTimeout(room, ROOM_MILLIS, TimeUnit.MILLISECONDS);
     }

@@ -49,8 +49,8 @@ final class ListedEvidence implements CopyEvidence, AutoCloseable {
     }
 
     /** @param inFull the members that must list all statuses. The others list their unfinished pins, and the rest counts as pinned */
-    ListedEvidence(MemberRecords records, List<Member> members, Set<PeerId> inFull, PinFilter pins, @Nullable Cid after) {
-        members.stream().filter(Member::isReachable).map(Member::peer).forEach(peer -> {
+    ListedEvidence(MemberRecords records, List<CensusMember> members, Set<PeerId> inFull, PinFilter pins, @Nullable Cid after) {
+        members.stream().filter(CensusMember::isReachable).map(CensusMember::peer).forEach(peer -> {
             boolean isFull = inFull.contains(peer);
             StatusQuery query = new StatusQuery(isFull ? StatusFilter.ALL : UNFINISHED, pins, after);
             lists.put(peer, new Lists(new FeedCursor<>(records.statuses(peer, query)), isFull ? UNKNOWN : PINNED,

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Asks all members whether they and their daemons answer. Callers share the calls that are under way. Thread-safe; never blocks. */
 @NullMarked
 final class MemberProbe {
-    /** Replies with the name of a {@link Member.Health}. */
+    /** Replies with the name of a {@link CensusMember.Health}. */
     static final RpcMethod.Unary<Void, String> HEALTH =
             new RpcMethod.Unary<>("Census", "Health", RpcMethod.Access.TRUSTED, Msgpack.NOTHING, Msgpack.TEXT);
 
@@ -34,7 +34,7 @@ final class MemberProbe {
     private final Map<PeerId, Probe> probes = new ConcurrentHashMap<>();
 
     /** @param before the result of the call before this one, if that was recent */
-    private record Probe(@Nullable Member before, CompletableFuture<Member> call, long begun) {}
+    private record Probe(@Nullable CensusMember before, CompletableFuture<CensusMember> call, long begun) {}
 
     MemberProbe(PeerId self, Peers peers, DaemonProbe daemon) {
         this.self = self;
@@ -43,38 +43,38 @@ final class MemberProbe {
     }
 
     /** The members, ordered by ID. */
-    CompletionStage<List<Member>> all() {
+    CompletionStage<List<CensusMember>> all() {
         return peers.members().thenCompose(members -> {
             probes.keySet().retainAll(members);
-            List<CompletableFuture<Member>> each = members.stream().sorted().map(this::probe).toList();
+            List<CompletableFuture<CensusMember>> each = members.stream().sorted().map(this::probe).toList();
             return CompletableFuture.allOf(each.toArray(CompletableFuture[]::new))
                     .thenApply(done -> each.stream().map(CompletableFuture::join).toList());
         });
     }
 
-    private CompletableFuture<Member> probe(PeerId peer) {
-        CompletableFuture<Member> mine = new CompletableFuture<>();
+    private CompletableFuture<CensusMember> probe(PeerId peer) {
+        CompletableFuture<CensusMember> mine = new CompletableFuture<>();
         long now = System.nanoTime();
         Probe probe = probes.compute(peer, (key, last) -> last != null && !last.call.isDone() ? last
                 : new Probe(last != null && now - last.begun < RECENT ? last.call.join() : null, mine, now));
         if (probe.call.equals(mine)) {
-            ask(peer).whenComplete((health, e) -> mine.complete(new Member(peer, e == null ? health : Member.Health.AWAY)));
+            ask(peer).whenComplete((health, e) -> mine.complete(new CensusMember(peer, e == null ? health : CensusMember.Health.AWAY)));
         }
         return probe.before == null || probe.before.isReachable() ? probe.call
                 : probe.call.copy().completeOnTimeout(probe.before, UNREACHABLE_WAIT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private CompletableFuture<Member.Health> ask(PeerId peer) {
+    private CompletableFuture<CensusMember.Health> ask(PeerId peer) {
         if (peer.equals(self)) {
             return daemon.health();
         }
-        return peers.call(peer, HEALTH, null, TIMEOUT).thenApply(Member.Health::valueOf).exceptionallyCompose(
+        return peers.call(peer, HEALTH, null, TIMEOUT).thenApply(CensusMember.Health::valueOf).exceptionallyCompose(
                 e -> Peers.failure(e).reason() == RpcException.Reason.NOT_SUPPORTED ? askOlder(peer) : CompletableFuture.failedFuture(e));
     }
 
     /** IPFS Cluster and older versions ask their daemon for its ID when they are asked for their own. */
-    private CompletableFuture<Member.Health> askOlder(PeerId peer) {
+    private CompletableFuture<CensusMember.Health> askOlder(PeerId peer) {
         return peers.call(peer, RpcMethods.CLUSTER_ID, null, TIMEOUT)
-                .handle((id, e) -> e == null && id.ipfs().error().isEmpty() ? Member.Health.UP : Member.Health.DAEMON_DOWN);
+                .handle((id, e) -> e == null && id.ipfs().error().isEmpty() ? CensusMember.Health.UP : CensusMember.Health.DAEMON_DOWN);
     }
 }

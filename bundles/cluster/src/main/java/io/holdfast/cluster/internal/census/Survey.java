@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param inFull the members whose list of unfinished pins is not enough, because they may not have heard of every pin
  */
 @NullMarked
-record Survey(PeerId self, List<Member> members, Set<PeerId> inFull, MemberRecords records, ShardIndex index) {
+record Survey(PeerId self, List<CensusMember> members, Set<PeerId> inFull, MemberRecords records, ShardIndex index) {
     Survey withFullLists(Set<PeerId> peers) {
         return new Survey(self, members, peers, records, index);
     }
 
     List<PeerId> reachable() {
-        return members.stream().filter(Member::isReachable).map(Member::peer).toList();
+        return members.stream().filter(CensusMember::isReachable).map(CensusMember::peer).toList();
     }
 
     ListedEvidence lists(PinFilter pins, @Nullable Cid after) {

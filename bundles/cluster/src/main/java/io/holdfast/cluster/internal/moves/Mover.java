@@ -2,7 +2,7 @@ package io.holdfast.cluster.internal.moves;
 
 import io.holdfast.cluster.internal.moves.Course.Way;
 import io.holdfast.cluster.internal.placement.Allocations;
-import io.holdfast.cluster.internal.placement.Copies;
+import io.holdfast.cluster.internal.placement.HolderProbe;
 import io.holdfast.cluster.internal.placement.Members;
 import io.holdfast.cluster.internal.placement.PeerView;
 import io.holdfast.model.ClusterException;
@@ -34,14 +34,14 @@ final class Mover {
 
     private final PinPages pins;
     private final Allocations allocations;
-    private final Copies copies;
+    private final HolderProbe copies;
     private final Part<Consensus> consensus;
     private final Supplier<MoveConfig> config;
     private final Failures failures;
     private final Map<PeerId, Course> courses = new ConcurrentHashMap<>();
     private Map<PeerId, Condition> before = Map.of();
 
-    Mover(PinPages pins, Allocations allocations, Copies copies, Failures failures, Part<Consensus> consensus,
+    Mover(PinPages pins, Allocations allocations, HolderProbe copies, Failures failures, Part<Consensus> consensus,
             Supplier<MoveConfig> config) {
         this.pins = pins;
         this.allocations = allocations;
@@ -105,9 +105,9 @@ final class Mover {
             return takeBack(pin, to, mark);
         }
         return copies.ask(to, pin.cid()).thenCompose(copy -> switch (copy) {
-            case THERE -> change(MoveMark.end(pin, mark.from()));
+            case PRESENT -> change(MoveMark.end(pin, mark.from()));
             case UNKNOWN -> CompletableFuture.completedFuture(false);
-            case COMING -> isFull(to, members) ? takeBack(pin, to, mark) : CompletableFuture.completedFuture(false);
+            case FETCHING -> isFull(to, members) ? takeBack(pin, to, mark) : CompletableFuture.completedFuture(false);
             case FAILED -> {
                 LOG.warn("{} does not get {}: another peer is to hold it", to, pin.cid());
                 failures.add(pin.cid(), to);

@@ -2,10 +2,10 @@ package io.holdfast.cluster.internal.moves;
 
 import io.holdfast.cluster.internal.members.Peers;
 import io.holdfast.cluster.internal.placement.Allocations;
-import io.holdfast.cluster.internal.placement.Copies;
-import io.holdfast.cluster.internal.placement.MemberCopies;
+import io.holdfast.cluster.internal.placement.HolderProbe;
 import io.holdfast.cluster.internal.placement.Members;
 import io.holdfast.cluster.internal.placement.PeerView;
+import io.holdfast.cluster.internal.placement.TrackerHolderProbe;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
@@ -96,7 +96,7 @@ public final class PlacementService implements Placement, Informer, PinsetListen
         consensus = parts.part(Consensus.class);
         state = parts.part(State.class);
         peers = new Peers(node.id(), consensus);
-        Copies copies = new MemberCopies(node.id(), peers, parts.part(PinTracker.class));
+        HolderProbe copies = new TrackerHolderProbe(node.id(), peers, parts.part(PinTracker.class));
         allocations = new Allocations(node.id(), parts, copies, () -> config.trust(), () -> config.repinDelay());
         pins = new PinPages(state);
         upkeep = new Upkeep(node.id(), parts, peers, allocations, copies, pins, () -> config);

@@ -1,11 +1,11 @@
 package io.holdfast.cluster.internal.moves;
 
 import io.holdfast.cluster.internal.placement.Allocations;
-import io.holdfast.cluster.internal.placement.Copies;
-import io.holdfast.cluster.internal.placement.Copies.Copy;
-import io.holdfast.cluster.internal.placement.MemberCopies;
+import io.holdfast.cluster.internal.placement.HolderProbe;
+import io.holdfast.cluster.internal.placement.HolderProbe.Presence;
 import io.holdfast.cluster.internal.placement.Members;
 import io.holdfast.cluster.internal.placement.PeerView;
+import io.holdfast.cluster.internal.placement.TrackerHolderProbe;
 import io.holdfast.model.Cid;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
@@ -43,7 +43,7 @@ final class StuckPins {
     private final Listing listing;
     private final PinPages pins;
     private final Allocations allocations;
-    private final Copies copies;
+    private final HolderProbe copies;
     private final Failures failures;
     private final Function<Reallocation, CompletableFuture<Boolean>> change;
     /** Where the next listing of each peer's failed pins begins. */
@@ -59,7 +59,7 @@ final class StuckPins {
     }
 
     /** @param change never fails; tells whether the change was made */
-    StuckPins(Listing listing, PinPages pins, Allocations allocations, Copies copies, Failures failures,
+    StuckPins(Listing listing, PinPages pins, Allocations allocations, HolderProbe copies, Failures failures,
             Function<Reallocation, CompletableFuture<Boolean>> change) {
         this.listing = listing;
         this.pins = pins;
@@ -108,7 +108,7 @@ final class StuckPins {
                     return;
                 }
                 cursors.put(peer, info.cid());
-                if (MemberCopies.copy(info) == Copy.FAILED) {
+                if (TrackerHolderProbe.presence(info) == Presence.FAILED) {
                     movable(info.cid(), peer).flatMap(pin -> moveFailed(pin, peer, members, config.repinDelay())).ifPresent(moves::add);
                 }
             }
@@ -122,9 +122,9 @@ final class StuckPins {
         if (pin.timestamp().plus(delay).isAfter(Instant.now())) {
             return Optional.empty();
         }
-        List<Copy> others = pin.allocations().stream().filter(p -> !p.equals(from) && isThere(p, members))
+        List<Presence> others = pin.allocations().stream().filter(p -> !p.equals(from) && isThere(p, members))
                 .map(p -> copies.ask(p, pin.cid()).toCompletableFuture()).toList().stream().map(CompletableFuture::join).toList();
-        boolean isAvailable = others.contains(Copy.THERE);
+        boolean isAvailable = others.contains(Presence.PRESENT);
         if (!isAvailable && pin.allocations().size() > 1) {
             return Optional.empty();
         }

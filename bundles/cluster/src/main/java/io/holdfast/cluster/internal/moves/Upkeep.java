@@ -2,7 +2,7 @@ package io.holdfast.cluster.internal.moves;
 
 import io.holdfast.cluster.internal.members.Peers;
 import io.holdfast.cluster.internal.placement.Allocations;
-import io.holdfast.cluster.internal.placement.Copies;
+import io.holdfast.cluster.internal.placement.HolderProbe;
 import io.holdfast.cluster.internal.placement.Members;
 import io.holdfast.model.PeerId;
 import io.holdfast.spi.consensus.Consensus;
@@ -34,7 +34,7 @@ final class Upkeep {
     /** Whether the steps follow the changes of the pinset. A peer that does not lead ignores them. */
     private volatile boolean isWatching;
 
-    Upkeep(PeerId self, Parts parts, Peers peers, Allocations allocations, Copies copies, PinPages pins, Supplier<MoveConfig> config) {
+    Upkeep(PeerId self, Parts parts, Peers peers, Allocations allocations, HolderProbe copies, PinPages pins, Supplier<MoveConfig> config) {
         this.self = self;
         this.consensus = parts.part(Consensus.class);
         this.monitor = parts.part(Monitor.class);

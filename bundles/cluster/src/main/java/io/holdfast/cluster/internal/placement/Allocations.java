@@ -1,6 +1,6 @@
 package io.holdfast.cluster.internal.placement;
 
-import io.holdfast.cluster.internal.placement.Copies.Copy;
+import io.holdfast.cluster.internal.placement.HolderProbe.Presence;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
@@ -28,11 +28,11 @@ import org.jspecify.annotations.Nullable;
 public final class Allocations {
     private final Roster roster;
     private final Part<Allocator> allocator;
-    private final Copies copies;
+    private final HolderProbe copies;
     private final RecentPins recent = new RecentPins();
 
     /** @param repinDelay how long a silent peer keeps its allocations */
-    public Allocations(PeerId self, Parts parts, Copies copies, Supplier<Trust> trust, Supplier<Duration> repinDelay) {
+    public Allocations(PeerId self, Parts parts, HolderProbe copies, Supplier<Trust> trust, Supplier<Duration> repinDelay) {
         this.roster = new Roster(self, parts, trust, repinDelay);
         this.allocator = parts.part(Allocator.class);
         this.copies = copies;
@@ -81,7 +81,7 @@ public final class Allocations {
         }
         Members members = roster.now();
         return ask(pin.allocations(), content, members).thenApply(found -> {
-            List<PeerId> best = judge(members, placer -> placer.best(pin, pin.allocations(), p -> found.getOrDefault(p, Copy.UNKNOWN)));
+            List<PeerId> best = judge(members, placer -> placer.best(pin, pin.allocations(), p -> found.getOrDefault(p, Presence.UNKNOWN)));
             // the next pin that was everywhere should prefer other peers
             recent.count(pin, best, members);
             return pin.withAllocations(best);
@@ -102,7 +102,7 @@ public final class Allocations {
         List<PeerId> held = held(pin, existing, members);
         List<PeerId> others = held.stream().filter(p -> !pin.allocations().contains(p)).toList();
         return ask(others, existing.cid(), members).thenApply(found -> pin.withAllocations(
-                judge(members, placer -> placer.merge(pin, held, p -> found.getOrDefault(p, Copy.UNKNOWN)))));
+                judge(members, placer -> placer.merge(pin, held, p -> found.getOrDefault(p, Presence.UNKNOWN)))));
     }
 
     /** The pin with this peer in the place of one of its allocations: of one in the same region, or else of the last one. */
@@ -114,8 +114,8 @@ public final class Allocations {
     }
 
     /** The copies of those of these peers that are there. */
-    private CompletionStage<Map<PeerId, Copy>> ask(List<PeerId> peers, Cid cid, Members members) {
-        Map<PeerId, Copy> found = new ConcurrentHashMap<>();
+    private CompletionStage<Map<PeerId, Presence>> ask(List<PeerId> peers, Cid cid, Members members) {
+        Map<PeerId, Presence> found = new ConcurrentHashMap<>();
         return CompletableFuture.allOf(peers.stream().map(members::get).filter(view -> view != null && !view.isAway())
                 .map(view -> copies.ask(view.peer(), cid).thenAccept(copy -> found.put(view.peer(), copy)).toCompletableFuture())
                 .toArray(CompletableFuture[]::new)).thenApply(v -> found);

@@ -1,6 +1,6 @@
 package io.holdfast.cluster.internal.placement;
 
-import io.holdfast.cluster.internal.placement.Copies.Copy;
+import io.holdfast.cluster.internal.placement.HolderProbe.Presence;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
@@ -119,7 +119,7 @@ public final class Placer {
      * The {@code replication_max} best of these holders, in their order. The state of the copy counts most. Then come peers that stay in
      * the cluster, peers that the request names, and distinct regions.
      */
-    List<PeerId> best(Pin pin, List<PeerId> holders, Function<PeerId, Copy> copies) {
+    List<PeerId> best(Pin pin, List<PeerId> holders, Function<PeerId, Presence> copies) {
         List<PeerId> left = new ArrayList<>(holders);
         List<PeerId> kept = new ArrayList<>();
         Comparator<PeerId> order = Comparator.comparing(members::isLost).thenComparing(copies).thenComparing(members::isDraining)
@@ -138,9 +138,9 @@ public final class Placer {
      *
      * @param pin allocated to the new peers
      */
-    List<PeerId> merge(Pin pin, List<PeerId> held, Function<PeerId, Copy> copies) {
-        Function<PeerId, Copy> known = p -> pin.allocations().contains(p) ? Copy.THERE : copies.apply(p);
-        List<PeerId> kept = holders(pin, held).stream().filter(p -> known.apply(p).compareTo(Copy.UNKNOWN) <= 0).toList();
+    List<PeerId> merge(Pin pin, List<PeerId> held, Function<PeerId, Presence> copies) {
+        Function<PeerId, Presence> known = p -> pin.allocations().contains(p) ? Presence.PRESENT : copies.apply(p);
+        List<PeerId> kept = holders(pin, held).stream().filter(p -> known.apply(p).compareTo(Presence.UNKNOWN) <= 0).toList();
         List<PeerId> first = Stream.concat(pin.allocations().stream().filter(asked(pin)::contains), best(pin, kept, known).stream())
                 .distinct().limit(pin.options().replicationMax()).toList();
         List<PeerId> rest = pin.allocations().stream().filter(p -> !first.contains(p)).toList();

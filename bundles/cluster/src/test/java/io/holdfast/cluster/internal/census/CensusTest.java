@@ -74,7 +74,7 @@ class CensusTest {
         Cid mixed = everywhere(PIN_ERROR, PIN_QUEUED, PINNED);
         assertThat(cluster.reasons()).containsExactly("2 failed", "1 pinning");
         assertThat(lacking(CopyStatus.FAILED, B)).containsExactly(twice);
-        cluster.peer(B).health = Member.Health.FULL;
+        cluster.peer(B).health = CensusMember.Health.FULL;
         assertThat(lacking(CopyStatus.FULL, null)).containsExactly(mixed);
     }
 
@@ -84,9 +84,9 @@ class CensusTest {
         cluster.pin(1, List.of(A), PINNED);
         Cid onB = cluster.pin(1, List.of(B), null, PINNED);
         assertThat(cluster.unsafe()).isEmpty();
-        cluster.peer(B).health = Member.Health.DAEMON_DOWN;
+        cluster.peer(B).health = CensusMember.Health.DAEMON_DOWN;
         assertThat(cluster.reasons()).containsExactly("2 daemon");
-        cluster.peer(B).health = Member.Health.AWAY;
+        cluster.peer(B).health = CensusMember.Health.AWAY;
         assertThat(cluster.reasons()).containsExactly("2 away");
         assertThat(cluster.unsafe()).isEqualTo(Map.of(all, Safety.SHORT, onB, Safety.UNREACHABLE));
     }
@@ -155,7 +155,7 @@ class CensusTest {
             expected.put(everywhere(PINNED, PIN_ERROR, PINNED), Safety.SHORT);
         }
         assertThat(cluster.unsafe()).isEqualTo(expected);
-        cluster.peer(B).health = Member.Health.DAEMON_DOWN;
+        cluster.peer(B).health = CensusMember.Health.DAEMON_DOWN;
         assertThat(cluster.reasons()).containsExactly("10 daemon");
     }
 

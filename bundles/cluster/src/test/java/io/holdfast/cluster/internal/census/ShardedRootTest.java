@@ -100,8 +100,8 @@ class ShardedRootTest {
     @Test
     void aRootWhoseHoldersAreAwayIsUnreachable() {
         add(2);
-        cluster.peer(B).health = Member.Health.AWAY;
-        cluster.peer(C).health = Member.Health.AWAY;
+        cluster.peer(B).health = CensusMember.Health.AWAY;
+        cluster.peer(C).health = CensusMember.Health.AWAY;
         assertThat(cluster.unsafe()).containsEntry(ROOT, Safety.UNREACHABLE);
         assertThat(statuses()).extracting(PinInfoShort::status).containsOnly(CLUSTER_ERROR);
     }

@@ -81,7 +81,7 @@ final class TestMembers implements AutoCloseable {
         final NavigableMap<Cid, CopyRecord> records = new ConcurrentSkipListMap<>();
         /** How many statuses it has listed. */
         final AtomicInteger listed = new AtomicInteger();
-        volatile Member.Health health = Member.Health.UP;
+        volatile CensusMember.Health health = CensusMember.Health.UP;
         /** It then knows only IPFS Cluster's methods, and lists in no order. */
         volatile boolean isGo;
         volatile boolean breaksLists;
@@ -180,7 +180,7 @@ final class TestMembers implements AutoCloseable {
         Peer peer = peer((PeerId) args[0]);
         String method = ((RpcMethod<?, ?>) args[1]).name();
         boolean isKnown = !peer.isGo || Set.of("ID", "Status", "StatusAll").contains(method);
-        RpcException failure = peer.health == Member.Health.AWAY ? new RpcException(RpcException.Reason.UNREACHABLE, "dial")
+        RpcException failure = peer.health == CensusMember.Health.AWAY ? new RpcException(RpcException.Reason.UNREACHABLE, "dial")
                 : isKnown ? null : new RpcException(RpcException.Reason.NOT_SUPPORTED, method);
         if (kind.equals("stream")) {
             Object argument = Feeds.toList((Feed<?>) args[2]).toCompletableFuture().join().get(0);
@@ -194,7 +194,7 @@ final class TestMembers implements AutoCloseable {
         return switch (method) {
             case "Health" -> peer.health.name();
             case "ID" -> new Id(peer.id, List.of(), List.of(), List.of(), "1.1.6", "", "", "",
-                    IpfsId.failed(peer.health == Member.Health.DAEMON_DOWN ? "connection refused" : ""), "go");
+                    IpfsId.failed(peer.health == CensusMember.Health.DAEMON_DOWN ? "connection refused" : ""), "go");
             case "Status", "Sync" -> peer.status((Cid) argument);
             case "StatusCounts" -> MemberCounts.byName(peer.counts());
             case "Sizes" -> ((List<?>) argument).stream().collect(Collectors.toMap(cid -> cid, cid -> 77L));

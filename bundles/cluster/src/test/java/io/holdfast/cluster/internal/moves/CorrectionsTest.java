@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.internal.StateConsensus;
 import io.holdfast.cluster.internal.placement.Allocations;
-import io.holdfast.cluster.internal.placement.Copies;
-import io.holdfast.cluster.internal.placement.Copies.Copy;
 import io.holdfast.cluster.internal.placement.EmptiestFirst;
+import io.holdfast.cluster.internal.placement.HolderProbe;
+import io.holdfast.cluster.internal.placement.HolderProbe.Presence;
 import io.holdfast.cluster.internal.placement.Members;
 import io.holdfast.cluster.internal.placement.TestAllocations;
 import io.holdfast.cluster.internal.placement.Trust;
@@ -51,7 +51,8 @@ class CorrectionsTest {
     private final State state = new MemoryState();
     private final TestParts parts = new TestParts();
     private final Set<PeerId> lacking = new HashSet<>();
-    private final Copies copies = (peer, cid) -> CompletableFuture.completedFuture(lacking.contains(peer) ? Copy.COMING : Copy.THERE);
+    private final HolderProbe copies = (peer, cid) -> CompletableFuture.completedFuture(lacking.contains(peer) ? Presence.FETCHING
+            : Presence.PRESENT);
     private final Allocations allocations = TestAllocations.of(A, parts, copies);
     private final PinPages pages = new PinPages(parts.part(State.class));
     private final Replicator replicator = new Replicator(pages, allocations, this::change);

@@ -3,7 +3,7 @@ package io.holdfast.cluster.internal.moves;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.internal.placement.Allocations;
-import io.holdfast.cluster.internal.placement.Copies.Copy;
+import io.holdfast.cluster.internal.placement.HolderProbe.Presence;
 import io.holdfast.cluster.internal.placement.EmptiestFirst;
 import io.holdfast.cluster.internal.placement.Members;
 import io.holdfast.cluster.internal.placement.TestAllocations;
@@ -103,7 +103,7 @@ class MoverTest {
         allocations = TestAllocations.of(PEERS.get(0), parts);
         pages = new PinPages(parts.part(State.class));
         mover = new Mover(pages, allocations, (peer, cid) -> CompletableFuture.completedFuture(
-                failing.contains(peer) ? Copy.FAILED : slow.contains(peer) ? Copy.COMING : Copy.THERE), new Failures(),
+                failing.contains(peer) ? Presence.FAILED : slow.contains(peer) ? Presence.FETCHING : Presence.PRESENT), new Failures(),
                 parts.part(Consensus.class), () -> config);
     }
 

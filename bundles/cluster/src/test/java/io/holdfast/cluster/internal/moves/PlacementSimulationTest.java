@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.allocator.balanced.internal.BalancedAllocator;
 import io.holdfast.allocator.spread.internal.SpreadAllocator;
 import io.holdfast.cluster.internal.placement.Allocations;
-import io.holdfast.cluster.internal.placement.Copies.Copy;
+import io.holdfast.cluster.internal.placement.HolderProbe.Presence;
 import io.holdfast.cluster.internal.placement.Members;
 import io.holdfast.cluster.internal.placement.TestAllocations;
 import io.holdfast.cluster.internal.placement.Trust;
@@ -151,7 +151,8 @@ class PlacementSimulationTest {
         members.addAll(peers(50, 55));
         news();
         Mover mover = new Mover(pages, allocations,
-                (peer, cid) -> CompletableFuture.completedFuture(Copy.THERE), new Failures(), parts.part(Consensus.class), () -> CONFIG);
+                (peer, cid) -> CompletableFuture.completedFuture(Presence.PRESENT), new Failures(), parts.part(Consensus.class),
+                        () -> CONFIG);
         Rebalancing rebalancing = new Rebalancing(pages, allocations, mover::change);
         Balance balance = Levels.of(fresh());
         rebalancing.begin(balance);

@@ -3,7 +3,7 @@ package io.holdfast.cluster.internal.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.internal.StateConsensus;
-import io.holdfast.cluster.internal.placement.Copies.Copy;
+import io.holdfast.cluster.internal.placement.HolderProbe.Presence;
 import io.holdfast.model.Cid;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
@@ -36,11 +36,11 @@ class HolderChoiceTest {
 
     private final FakeMonitor monitor = new FakeMonitor();
     private final TestParts parts = new TestParts();
-    private final Map<PeerId, Copy> copies = new HashMap<>();
+    private final Map<PeerId, Presence> copies = new HashMap<>();
     private final List<PeerId> asked = new ArrayList<>();
     private final Allocations allocations = TestAllocations.of(EU1, parts, (peer, cid) -> {
         asked.add(peer);
-        return CompletableFuture.completedFuture(copies.getOrDefault(peer, Copy.THERE));
+        return CompletableFuture.completedFuture(copies.getOrDefault(peer, Presence.PRESENT));
     });
 
     /** A plug-in that names the region as a metric, and ranks by free space alone. */
@@ -112,7 +112,7 @@ class HolderChoiceTest {
 
     @Test
     void fewerCopiesStayOnThePeersThatHaveThem() {
-        PEERS.forEach(peer -> copies.put(peer, peer.equals(US2) ? Copy.THERE : Copy.COMING));
+        PEERS.forEach(peer -> copies.put(peer, peer.equals(US2) ? Presence.PRESENT : Presence.FETCHING));
 
         assertThat(place(pin(1), pin(2, EU1, US2))).containsExactly(US2);
         assertThat(place(pin(1), pin(-1))).containsExactly(US2);
@@ -124,7 +124,7 @@ class HolderChoiceTest {
         reboot(US2);
         assertThat(place(pin(1), pin(2, US2, EU1))).containsExactly(EU1);
 
-        copies.put(EU1, Copy.COMING);
+        copies.put(EU1, Presence.FETCHING);
         assertThat(place(pin(1), pin(2, EU1, US2))).containsExactly(US2);
         assertThat(asked).containsOnly(EU1);
     }
@@ -164,7 +164,7 @@ class HolderChoiceTest {
 
     @Test
     void aHolderWithoutItsCopyGivesWayToThePeerThatGotTheBlocks() {
-        copies.put(US1, Copy.COMING);
+        copies.put(US1, Presence.FETCHING);
 
         assertThat(addAgain(pin(2, EU1, US2), pin(2, EU2, US1))).containsExactly(EU2, US2);
         assertThat(addAgain(pin(1, US1), pin(1, US1))).containsExactly(US1);

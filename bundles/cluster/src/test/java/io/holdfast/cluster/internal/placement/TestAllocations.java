@@ -1,6 +1,6 @@
 package io.holdfast.cluster.internal.placement;
 
-import io.holdfast.cluster.internal.placement.Copies.Copy;
+import io.holdfast.cluster.internal.placement.HolderProbe.Presence;
 import io.holdfast.model.PeerId;
 import io.holdfast.spi.part.Parts;
 import java.time.Duration;
@@ -12,10 +12,10 @@ public final class TestAllocations {
 
     /** Each holder has its copy. */
     public static Allocations of(PeerId self, Parts parts) {
-        return of(self, parts, (peer, cid) -> CompletableFuture.completedFuture(Copy.THERE));
+        return of(self, parts, (peer, cid) -> CompletableFuture.completedFuture(Presence.PRESENT));
     }
 
-    public static Allocations of(PeerId self, Parts parts, Copies copies) {
+    public static Allocations of(PeerId self, Parts parts, HolderProbe copies) {
         return new Allocations(self, parts, copies, () -> Trust.ANY, () -> Duration.ofMinutes(10));
     }
 }

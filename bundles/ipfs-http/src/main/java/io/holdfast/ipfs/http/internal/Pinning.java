@@ -77,10 +77,12 @@ final class Pinning {
             return pinned;
         }
         RootGuard guard = RootGuard.of(pin.cid());
-        return pinned.exceptionallyCompose(e -> KuboErrors.isRefused(e, PINNED_RECURSIVELY) ? lower(op, pin, guard) : CompletableFuture.failedFuture(e))
+        return pinned.exceptionallyCompose(e -> KuboErrors.isRefused(e, PINNED_RECURSIVELY) ? lower(op, pin, guard)
+                : CompletableFuture.failedFuture(e))
                 // an interrupted change of the mode may have left the guard
                 .thenCompose(direct -> status(op, guard.cid(), PinMode.RECURSIVE))
-                .thenCompose(s -> s == IpfsPinStatus.RECURSIVE ? remove(op, guard.cid(), () -> { }) : CompletableFuture.completedFuture(null));
+                .thenCompose(s -> s == IpfsPinStatus.RECURSIVE ? remove(op, guard.cid(), () -> { })
+                        : CompletableFuture.completedFuture(null));
     }
 
     /** Kubo has no call that makes a recursive pin direct. The guard protects the root between the two pins. */
@@ -89,7 +91,8 @@ final class Pinning {
             return CompletableFuture.failedFuture(new ClusterException.Refused(
                     pin.cid() + " stays pinned recursively: ipfs unpinning is disallowed by configuration on this peer"));
         }
-        return rpc.call(op, Blocks.putPinned(guard.cid(), guard.block(), settings.requestTimeout()), body -> KuboAnswers.stored(guard.cid(), body))
+        return rpc.call(op, Blocks.putPinned(guard.cid(), guard.block(), settings.requestTimeout()),
+                body -> KuboAnswers.stored(guard.cid(), body))
                 .thenCompose(guarded -> remove(op, pin.cid(), () -> { }))
                 .thenCompose(removed -> add(op, pin, blocks -> { }));
     }

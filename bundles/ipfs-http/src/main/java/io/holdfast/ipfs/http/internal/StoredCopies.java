@@ -6,7 +6,7 @@ import io.holdfast.ipfs.http.internal.job.Jobs;
 import io.holdfast.ipfs.http.internal.repair.BlockReplacer;
 import io.holdfast.ipfs.http.internal.repair.CheckedReads;
 import io.holdfast.ipfs.http.internal.repair.HealingUpload;
-import io.holdfast.ipfs.http.internal.repair.MemberBlocks;
+import io.holdfast.ipfs.http.internal.repair.MemberBlockFetcher;
 import io.holdfast.ipfs.http.internal.repair.PinRepair;
 import io.holdfast.model.Cid;
 import io.holdfast.model.Pin;
@@ -49,7 +49,7 @@ final class StoredCopies implements AutoCloseable {
                 new GcGuard.Limits(linger, patience.multipliedBy(2)), workers.timer());
         blocks = new KuboBlockCalls(kubo, guard, jobs, workers.callbacks(), requestTimeout);
         tools = new PinRepair.Tools(blocks, new DagVerifier(blocks::read, READS_PER_WALK, workers.walks()),
-                new MemberBlocks(exchange, jobs),
+                new MemberBlockFetcher(exchange, jobs),
                 new BlockReplacer(blocks, jobs, patience), patience);
         reads = new CheckedReads(tools.members(), tools.replacer(), jobs);
     }

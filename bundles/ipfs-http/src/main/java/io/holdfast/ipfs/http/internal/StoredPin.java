@@ -1,7 +1,7 @@
 package io.holdfast.ipfs.http.internal;
 
 import io.holdfast.ipfs.http.internal.hold.GcHold;
-import io.holdfast.ipfs.http.internal.hold.Protection;
+import io.holdfast.ipfs.http.internal.hold.GcProtection;
 import io.holdfast.ipfs.http.internal.job.Job;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.GoDuration;
@@ -25,12 +25,12 @@ final class StoredPin {
     private final DagVerifier verifier;
     private final Job job;
     private final Pin pin;
-    private final Protection protection;
+    private final GcProtection protection;
     private final Runnable onProgress;
     /** The blocks that {@code pin/add} has reached. */
     private volatile long reached;
 
-    StoredPin(HttpIpfsConnector kubo, DagVerifier verifier, Job job, Pin pin, Protection protection, Runnable onProgress) {
+    StoredPin(HttpIpfsConnector kubo, DagVerifier verifier, Job job, Pin pin, GcProtection protection, Runnable onProgress) {
         this.kubo = kubo;
         this.verifier = verifier;
         this.job = job;

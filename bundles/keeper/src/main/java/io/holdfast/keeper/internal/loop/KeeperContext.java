@@ -5,4 +5,4 @@ import org.jspecify.annotations.NullMarked;
 
 /** What all parts of the keeper share. */
 @NullMarked
-public record KeeperContext(LocalPeer peer, KeeperLoop loop, CopyStore store, CidActivity activity) {}
+public record KeeperContext(KeeperPeer peer, KeeperLoop loop, CopyStore store, CidActivity activity) {}

@@ -3,12 +3,12 @@ package io.holdfast.keeper.internal.release;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.holdfast.keeper.internal.loop.CancellableSteps;
 import io.holdfast.keeper.internal.loop.KeeperContext;
 import io.holdfast.keeper.internal.loop.KeeperLoop;
-import io.holdfast.keeper.internal.loop.Steps;
 import io.holdfast.keeper.internal.store.KeepReason;
 import io.holdfast.keeper.internal.store.KeptCopy;
-import io.holdfast.keeper.internal.verify.Verifier;
+import io.holdfast.keeper.internal.verify.CopyVerifier;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.GoDuration;
@@ -34,7 +34,7 @@ public final class AddProtection {
     private final KeeperLoop loop;
     private final ReleasePolicy policy;
     private final ReleaseQueue queue;
-    private final Verifier verifier;
+    private final CopyVerifier verifier;
     private final Set<RunningPin> running = new LinkedHashSet<>();
     private long nextCheck;
 
@@ -42,11 +42,11 @@ public final class AddProtection {
     private final class RunningPin {
         private final Cid cid;
         private final long add;
-        private final Steps<Void> steps;
+        private final CancellableSteps<Void> steps;
         private final Duration timeout;
         private volatile long lastProgress = loop.now();
 
-        RunningPin(Cid cid, long add, Steps<Void> steps, Duration timeout) {
+        RunningPin(Cid cid, long add, CancellableSteps<Void> steps, Duration timeout) {
             this.cid = cid;
             this.add = add;
             this.steps = steps;
@@ -66,7 +66,7 @@ public final class AddProtection {
         }
     }
 
-    public AddProtection(KeeperContext context, ReleasePolicy policy, ReleaseQueue queue, Verifier verifier) {
+    public AddProtection(KeeperContext context, ReleasePolicy policy, ReleaseQueue queue, CopyVerifier verifier) {
         this.context = context;
         this.loop = context.loop();
         this.policy = policy;
@@ -101,7 +101,7 @@ public final class AddProtection {
             return failedFuture(new ClusterException.NotReady(
                     "an unpin of " + cid + " has failed, and the daemon may still carry it out: try again in 2 minutes", RETRY_AFTER));
         }
-        return Steps.run(steps -> {
+        return CancellableSteps.run(steps -> {
             RunningPin call = new RunningPin(cid, add, steps, daemon.pinTimeout());
             running.add(call);
             return steps.step(() -> daemon.pinStored(pin, call::progress))

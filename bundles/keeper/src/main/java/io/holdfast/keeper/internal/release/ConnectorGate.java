@@ -2,15 +2,15 @@ package io.holdfast.keeper.internal.release;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.holdfast.keeper.internal.loop.CancellableSteps;
 import io.holdfast.keeper.internal.loop.CidActivity;
 import io.holdfast.keeper.internal.loop.KeeperContext;
 import io.holdfast.keeper.internal.loop.KeeperLoop;
-import io.holdfast.keeper.internal.loop.LocalPeer;
-import io.holdfast.keeper.internal.loop.Steps;
+import io.holdfast.keeper.internal.loop.KeeperPeer;
 import io.holdfast.keeper.internal.store.CopyStore;
 import io.holdfast.keeper.internal.store.KeepReason;
 import io.holdfast.keeper.internal.store.KeptCopy;
-import io.holdfast.keeper.internal.verify.Verifier;
+import io.holdfast.keeper.internal.verify.CopyVerifier;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.IpfsPinStatus;
@@ -31,9 +31,9 @@ public final class ConnectorGate implements ConnectorGuard {
     private final CidActivity activity;
     private final ReleasePolicy policy;
     private final ReleaseQueue queue;
-    private final Verifier verifier;
+    private final CopyVerifier verifier;
 
-    public ConnectorGate(KeeperContext context, ReleasePolicy policy, ReleaseQueue queue, Verifier verifier) {
+    public ConnectorGate(KeeperContext context, ReleasePolicy policy, ReleaseQueue queue, CopyVerifier verifier) {
         this.loop = context.loop();
         this.store = context.store();
         this.activity = context.activity();
@@ -50,7 +50,7 @@ public final class ConnectorGate implements ConnectorGuard {
             loop.run(() -> queue.reconsider(pin.cid()));
         }
         return unpin == null ? pinOrRepair(daemon, pin, progress)
-                : Steps.run(steps -> unpin.thenCompose(ended -> steps.step(() -> pinOrRepair(daemon, pin, progress))));
+                : CancellableSteps.run(steps -> unpin.thenCompose(ended -> steps.step(() -> pinOrRepair(daemon, pin, progress))));
     }
 
     private CompletableFuture<Void> pinOrRepair(IpfsConnector daemon, Pin pin, LongConsumer progress) {
@@ -58,7 +58,7 @@ public final class ConnectorGate implements ConnectorGuard {
             return store.needsRepair(pin.cid()) ? verifier.repair(daemon, pin, progress) : daemon.pin(pin, progress);
         }
         // a direct pin in place of a recursive one gives up the blocks below it
-        return Steps.run(steps -> daemon.pinStatus(pin.cid(), PinMode.RECURSIVE).thenCompose(status -> {
+        return CancellableSteps.run(steps -> daemon.pinStatus(pin.cid(), PinMode.RECURSIVE).thenCompose(status -> {
             if (status == IpfsPinStatus.RECURSIVE) {
                 throw new ClusterException.Refused("the recursive pin stays until this peer's pinset is up to date");
             }
@@ -70,16 +70,16 @@ public final class ConnectorGate implements ConnectorGuard {
     public CompletableFuture<Void> unpin(IpfsConnector daemon, Cid cid) {
         try (CidActivity.Watch watch = activity.watch(cid, CidActivity.Purpose.RELEASE)) {
             // the queue alone decides about a copy that is kept already
-            Verdict verdict = store.kept().get(cid) == null ? policy.decide(cid, null) : null;
-            if (verdict instanceof Verdict.Needed) {
+            ReleaseDecision verdict = store.kept().get(cid) == null ? policy.decide(cid, null) : null;
+            if (verdict instanceof ReleaseDecision.Needed) {
                 return completedFuture(null);
             }
-            CompletableFuture<Void> unpin = verdict instanceof Verdict.Release ? activity.unpin(watch, daemon) : null;
+            CompletableFuture<Void> unpin = verdict instanceof ReleaseDecision.Release ? activity.unpin(watch, daemon) : null;
             if (unpin != null) {
                 return unpin.thenRun(() -> forget(cid));
             }
         }
-        return LocalPeer.holds(daemon, cid).thenAcceptAsync(isHeld -> {
+        return KeeperPeer.holds(daemon, cid).thenAcceptAsync(isHeld -> {
             if (isHeld) {
                 queue.keep(cid);
             } else {

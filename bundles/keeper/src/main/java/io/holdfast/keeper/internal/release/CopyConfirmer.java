@@ -4,9 +4,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.holdfast.keeper.internal.loop.CidActivity;
 import io.holdfast.keeper.internal.loop.KeeperContext;
-import io.holdfast.keeper.internal.rpc.Question;
-import io.holdfast.keeper.internal.store.Damage;
-import io.holdfast.keeper.internal.verify.Verifier;
+import io.holdfast.keeper.internal.rpc.ConfirmRequest;
+import io.holdfast.keeper.internal.store.DamageRecord;
+import io.holdfast.keeper.internal.verify.CopyVerifier;
 import io.holdfast.model.Cid;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinMode;
@@ -31,20 +31,20 @@ public final class CopyConfirmer {
 
     private final KeeperContext context;
     private final ReleasePolicy policy;
-    private final Verifier verifier;
+    private final CopyVerifier verifier;
     private final Map<Cid, Recent> recent = new LinkedHashMap<>();
 
     /** A running or finished verification. It counts while its watch is valid. */
     private record Recent(int depth, CidActivity.Watch watch, CompletableFuture<Verification> result) {}
 
-    public CopyConfirmer(KeeperContext context, ReleasePolicy policy, Verifier verifier) {
+    public CopyConfirmer(KeeperContext context, ReleasePolicy policy, CopyVerifier verifier) {
         this.context = context;
         this.policy = policy;
         this.verifier = verifier;
     }
 
     /** Completes with the reason for a refusal; empty if the copy is confirmed. */
-    public CompletionStage<String> confirm(Question question) {
+    public CompletionStage<String> confirm(ConfirmRequest question) {
         Cid cid = question.cid();
         String refusal = refusal(question);
         Pin pin = context.peer().pin(cid);
@@ -57,7 +57,7 @@ public final class CopyConfirmer {
                 .whenComplete((answer, e) -> watch.close());
     }
 
-    private String refusal(Question question) {
+    private String refusal(ConfirmRequest question) {
         Cid cid = question.cid();
         if (policy.isLeaving()) {
             return "it is leaving the cluster";
@@ -70,7 +70,7 @@ public final class CopyConfirmer {
         if (pin == null || !context.peer().isAllocated(pin) || !question.isAbout(pin)) {
             return "the pin has changed";
         }
-        Damage damage = context.store().damaged().get(cid);
+        DamageRecord damage = context.store().damaged().get(cid);
         if (damage != null) {
             return "its copy is damaged: " + damage.problem();
         }
@@ -79,7 +79,7 @@ public final class CopyConfirmer {
     }
 
     /** Reads the pinset before it claims the copy: a release that begins after the claim then sees the allocation, or a later change. */
-    private String conclude(Question question, CidActivity.Watch watch) {
+    private String conclude(ConfirmRequest question, CidActivity.Watch watch) {
         String refusal = refusal(question);
         if (!refusal.isEmpty()) {
             return refusal;

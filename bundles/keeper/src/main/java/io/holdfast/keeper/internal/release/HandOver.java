@@ -1,7 +1,7 @@
 package io.holdfast.keeper.internal.release;
 
 import io.holdfast.keeper.internal.loop.KeeperContext;
-import io.holdfast.keeper.internal.loop.LocalPeer;
+import io.holdfast.keeper.internal.loop.KeeperPeer;
 import io.holdfast.keeper.internal.loop.Throttle;
 import io.holdfast.model.Cid;
 import io.holdfast.model.Pin;
@@ -26,7 +26,7 @@ public final class HandOver {
     private final KeeperContext context;
     private final ReleasePolicy policy;
     private final ReleaseQueue queue;
-    private final CatchUp catchUp;
+    private final PinsetSyncCheck catchUp;
     private final Throttle calls;
     private volatile @Nullable Scan scan;
     private @Nullable IpfsConnector scanned;
@@ -40,7 +40,7 @@ public final class HandOver {
         private boolean isDone;
     }
 
-    public HandOver(KeeperContext context, ReleasePolicy policy, ReleaseQueue queue, CatchUp catchUp) {
+    public HandOver(KeeperContext context, ReleasePolicy policy, ReleaseQueue queue, PinsetSyncCheck catchUp) {
         this.context = context;
         this.policy = policy;
         this.queue = queue;
@@ -119,7 +119,7 @@ public final class HandOver {
 
     /** A daemon that does not answer may hold the last copy. */
     private CompletionStage<Void> keepIfHeld(Pin pin) {
-        return context.peer().daemon(daemon -> LocalPeer.holds(daemon, pin.cid())).exceptionally(e -> true).thenAcceptAsync(isHeld -> {
+        return context.peer().daemon(daemon -> KeeperPeer.holds(daemon, pin.cid())).exceptionally(e -> true).thenAcceptAsync(isHeld -> {
             if (isHeld) {
                 queue.keep(pin.cid());
             }

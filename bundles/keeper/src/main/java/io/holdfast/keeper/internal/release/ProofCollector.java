@@ -4,10 +4,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.holdfast.keeper.internal.loop.KeeperContext;
 import io.holdfast.keeper.internal.loop.KeeperLoop;
-import io.holdfast.keeper.internal.loop.LocalPeer;
+import io.holdfast.keeper.internal.loop.KeeperPeer;
+import io.holdfast.keeper.internal.rpc.ConfirmRequest;
 import io.holdfast.keeper.internal.rpc.KeeperMethods;
 import io.holdfast.keeper.internal.rpc.KeeperRpc;
-import io.holdfast.keeper.internal.rpc.Question;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.TrackerStatus;
@@ -40,7 +40,7 @@ public final class ProofCollector {
     /** If the verifications took longer, the peers are asked once more whether they still have the pin. */
     private static final long STALE_MILLIS = 5_000;
 
-    private final LocalPeer peer;
+    private final KeeperPeer peer;
     private final KeeperLoop loop;
     private final KeeperRpc rpc;
     private final Map<PeerId, Long> silent = new HashMap<>();
@@ -52,18 +52,18 @@ public final class ProofCollector {
     }
 
     /** Completes with what is lacking, peer by peer; empty if enough copies are confirmed. */
-    CompletionStage<String> collect(Verdict.Prove demand) {
+    CompletionStage<String> collect(ReleaseDecision.Prove demand) {
         if (demand.peers().isEmpty()) {
             return completedFuture("no other peer is allocated");
         }
-        Question status = Question.about(demand.pin(), peer.position());
+        ConfirmRequest status = ConfirmRequest.about(demand.pin(), peer.position());
         List<PeerId> holders = new ArrayList<>();
         return findHolders(inOrder(demand).iterator(), status, demand.needed(), holders, new ArrayList<>())
                 .thenCompose(lack -> lack.isEmpty() ? verify(holders, status) : completedFuture(lack));
     }
 
     /** Spreads the work over the peers by the CID. */
-    private List<PeerId> inOrder(Verdict.Prove demand) {
+    private List<PeerId> inOrder(ReleaseDecision.Prove demand) {
         silent.values().removeIf(until -> until <= loop.now());
         List<PeerId> order = new ArrayList<>(demand.peers());
         Collections.rotate(order, Arrays.hashCode(demand.pin().cid().toBytes()));
@@ -71,7 +71,7 @@ public final class ProofCollector {
         return order;
     }
 
-    private CompletionStage<String> findHolders(Iterator<PeerId> candidates, Question status, int needed, List<PeerId> holders,
+    private CompletionStage<String> findHolders(Iterator<PeerId> candidates, ConfirmRequest status, int needed, List<PeerId> holders,
             List<String> refusals) {
         if (holders.size() == needed || !candidates.hasNext()) {
             return completedFuture(holders.size() == needed ? "" : String.join("; ", refusals));
@@ -87,20 +87,20 @@ public final class ProofCollector {
         });
     }
 
-    private CompletionStage<String> verify(List<PeerId> holders, Question status) {
+    private CompletionStage<String> verify(List<PeerId> holders, ConfirmRequest status) {
         long begun = loop.now();
         return askAll(holders, status.verified())
                 .thenCompose(lack -> lack.isEmpty() && loop.now() - begun > STALE_MILLIS ? askAll(holders, status) : completedFuture(lack));
     }
 
-    private CompletionStage<String> askAll(List<PeerId> holders, Question question) {
+    private CompletionStage<String> askAll(List<PeerId> holders, ConfirmRequest question) {
         List<CompletableFuture<String>> answers = holders.stream().map(holder -> ask(holder, question).toCompletableFuture()).toList();
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new)).thenApply(all -> answers.stream()
                 .map(CompletableFuture::join).filter(refusal -> !refusal.isEmpty()).collect(Collectors.joining("; ")));
     }
 
     /** Completes on the loop with the peer and its refusal; empty if it confirms. */
-    private CompletionStage<String> ask(PeerId holder, Question question) {
+    private CompletionStage<String> ask(PeerId holder, ConfirmRequest question) {
         return completedFuture(holder).thenCompose(same -> peer.askConsensus(Consensus::peers).contains(holder) ? confirm(holder, question)
                 : completedFuture("it is not a member")).handleAsync((refusal, e) -> {
                     if (e == null) {
@@ -115,7 +115,7 @@ public final class ProofCollector {
      * A peer without a keeper confirms with its pin status. A keeper that is just starting looks like none, so the peer is asked again
      * after that: its tracker reports {@code pinned} only once the keeper runs.
      */
-    private CompletionStage<String> confirm(PeerId holder, Question question) {
+    private CompletionStage<String> confirm(PeerId holder, ConfirmRequest question) {
         Duration limit = question.verifies() ? KeeperRpc.LONG_CALL : STATUS_LIMIT;
         return rpc.call(holder, KeeperMethods.CONFIRM, question, limit,
                 () -> rpc.call(holder, RpcMethods.TRACKER_STATUS, question.cid(), STATUS_LIMIT)

@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.holdfast.keeper.internal.loop.CidActivity;
 import io.holdfast.keeper.internal.loop.KeeperContext;
 import io.holdfast.keeper.internal.loop.KeeperLoop;
-import io.holdfast.keeper.internal.loop.LocalPeer;
+import io.holdfast.keeper.internal.loop.KeeperPeer;
 import io.holdfast.keeper.internal.store.CopyStore;
 import io.holdfast.keeper.internal.store.KeepReason;
 import io.holdfast.keeper.internal.store.KeptCopy;
@@ -39,7 +39,7 @@ public final class ReleaseAttempts {
     private static final long MAX_LAG = Duration.ofMinutes(1).toMillis();
     private static final int MAX_DETAIL = 1000;
 
-    private final LocalPeer peer;
+    private final KeeperPeer peer;
     private final KeeperLoop loop;
     private final CopyStore store;
     private final CidActivity activity;
@@ -67,13 +67,14 @@ public final class ReleaseAttempts {
                 return completedFuture(false);
             }
             LOG.warn("giving up {} on an operator's order. It was kept because {}", cid, attempt.kept.detail());
-            return attempt.follow(peer.isAllocated(peer.pin(cid)) ? new Verdict.Needed() : new Verdict.Release());
+            return attempt.follow(peer.isAllocated(peer.pin(cid)) ? new ReleaseDecision.Needed() : new ReleaseDecision.Release());
         });
     }
 
     /** Follows the policy, but ignores the retention time. */
     CompletableFuture<Boolean> purge(Cid cid) {
-        return begin(cid, attempt -> policy.decide(cid, attempt.kept) instanceof Verdict.Wait wait && wait.reason() == KeepReason.RETENTION
+        return begin(cid, attempt -> policy.decide(cid, attempt.kept) instanceof ReleaseDecision.Wait wait
+                && wait.reason() == KeepReason.RETENTION
                 ? attempt.unpin()
                 : completedFuture(false));
     }
@@ -98,15 +99,15 @@ public final class ReleaseAttempts {
             this.watch = watch;
         }
 
-        CompletionStage<Boolean> follow(Verdict verdict) {
-            if (verdict instanceof Verdict.Prove prove) {
+        CompletionStage<Boolean> follow(ReleaseDecision verdict) {
+            if (verdict instanceof ReleaseDecision.Prove prove) {
                 return prove(prove);
             }
-            if (verdict instanceof Verdict.Wait wait) {
+            if (verdict instanceof ReleaseDecision.Wait wait) {
                 return wait.reason() == KeepReason.ADD && isOverdue() ? endAbandonedAdds()
                         : completedFuture(postpone(wait.reason(), wait.detail(), wait.until()));
             }
-            return verdict instanceof Verdict.Needed ? completedFuture(save(null)) : unpin();
+            return verdict instanceof ReleaseDecision.Needed ? completedFuture(save(null)) : unpin();
         }
 
         private boolean isOverdue() {
@@ -128,7 +129,7 @@ public final class ReleaseAttempts {
             }, loop);
         }
 
-        private CompletionStage<Boolean> prove(Verdict.Prove demand) {
+        private CompletionStage<Boolean> prove(ReleaseDecision.Prove demand) {
             if (demand.reason() == KeepReason.REPLACED) {
                 kept = kept.withSuccessor(demand.pin().cid());
             }
@@ -136,7 +137,7 @@ public final class ReleaseAttempts {
                 loop.attempt(() -> save(kept.because(demand.reason(), explain(demand, "they are being checked"), loop.now())));
             }
             // a daemon that does not answer may hold the last copy
-            return peer.daemon(daemon -> LocalPeer.holds(daemon, cid)).exceptionally(e -> true).thenComposeAsync(isHeld -> {
+            return peer.daemon(daemon -> KeeperPeer.holds(daemon, cid)).exceptionally(e -> true).thenComposeAsync(isHeld -> {
                 if (!isHeld) {
                     return completedFuture(gone());
                 }
@@ -145,7 +146,7 @@ public final class ReleaseAttempts {
             }, loop);
         }
 
-        private CompletionStage<Boolean> proven(Verdict.Prove demand) {
+        private CompletionStage<Boolean> proven(ReleaseDecision.Prove demand) {
             if (!demand.equals(policy.decide(cid, kept))) {
                 // a change of the pin voids its proofs
                 return completedFuture(false);
@@ -194,7 +195,7 @@ public final class ReleaseAttempts {
         }
     }
 
-    private static String explain(Verdict.Prove demand, String lack) {
+    private static String explain(ReleaseDecision.Prove demand, String lack) {
         if (demand.reason() == KeepReason.REPLACED) {
             return "it was replaced by " + demand.pin().cid() + ", which lacks confirmed copies: " + lack;
         }

@@ -2,7 +2,7 @@ package io.holdfast.keeper.internal.release;
 
 import io.holdfast.keeper.internal.loop.CidActivity;
 import io.holdfast.keeper.internal.loop.KeeperLoop;
-import io.holdfast.keeper.internal.loop.LocalPeer;
+import io.holdfast.keeper.internal.loop.KeeperPeer;
 import io.holdfast.keeper.internal.store.KeepReason;
 import io.holdfast.keeper.internal.store.KeptCopy;
 import io.holdfast.model.Cid;
@@ -31,16 +31,16 @@ public final class ReleasePolicy {
     /** A copy at the start of a longer chain of replacements stays until its own entry has left the trash. */
     private static final int MAX_REPLACEMENTS = 1024;
 
-    private final LocalPeer peer;
+    private final KeeperPeer peer;
     private final KeeperLoop loop;
-    private final CatchUp catchUp;
+    private final PinsetSyncCheck catchUp;
     private final Supplier<Duration> retention;
     /** The process before this one may have begun to unpin any kept copy. */
     private final long startDoubtUntil;
     private volatile boolean isLeaving;
 
     /** @param hasKeptCopies whether the store had kept copies at the start */
-    public ReleasePolicy(LocalPeer peer, KeeperLoop loop, CatchUp catchUp, Supplier<Duration> retention, boolean hasKeptCopies) {
+    public ReleasePolicy(KeeperPeer peer, KeeperLoop loop, PinsetSyncCheck catchUp, Supplier<Duration> retention, boolean hasKeptCopies) {
         this.peer = peer;
         this.loop = loop;
         this.catchUp = catchUp;
@@ -83,17 +83,17 @@ public final class ReleasePolicy {
     }
 
     /** @param kept the CID's record; null if it has none */
-    Verdict decide(Cid cid, @Nullable KeptCopy kept) {
+    ReleaseDecision decide(Cid cid, @Nullable KeptCopy kept) {
         try {
             return judge(cid, kept);
         } catch (ClusterException e) {
-            return new Verdict.Wait(KeepReason.PINSET, "the pinset cannot be read: " + e.getMessage(), 0);
+            return new ReleaseDecision.Wait(KeepReason.PINSET, "the pinset cannot be read: " + e.getMessage(), 0);
         }
     }
 
-    private Verdict judge(Cid cid, @Nullable KeptCopy kept) {
+    private ReleaseDecision judge(Cid cid, @Nullable KeptCopy kept) {
         if (kept != null && awaitsCommit(kept)) {
-            return new Verdict.Wait(KeepReason.ADD, "an add has stored it, and its pin has not reached this peer",
+            return new ReleaseDecision.Wait(KeepReason.ADD, "an add has stored it, and its pin has not reached this peer",
                     kept.adds().values().stream().min(Long::compare).orElse(0L));
         }
         // asked first: a pinset that catches up between the two questions must not vouch for the older answer
@@ -103,24 +103,25 @@ public final class ReleasePolicy {
             return ofAllocated(pin, kept);
         }
         if (doubt.isPresent()) {
-            return new Verdict.Wait(KeepReason.PINSET, doubt.get(), 0);
+            return new ReleaseDecision.Wait(KeepReason.PINSET, doubt.get(), 0);
         }
         if (pin == null) {
             return ofRemoved(cid, kept);
         }
-        return pin.type() == PinType.META ? new Verdict.Release() : byOthers(KeepReason.PROOF, pin);
+        return pin.type() == PinType.META ? new ReleaseDecision.Release() : byOthers(KeepReason.PROOF, pin);
     }
 
-    private Verdict ofAllocated(Pin pin, @Nullable KeptCopy kept) {
+    private ReleaseDecision ofAllocated(Pin pin, @Nullable KeptCopy kept) {
         if (kept != null && isLeaving) {
             return byOthers(KeepReason.LEAVING, pin);
         }
         return mayBeUnpinned(kept)
-                ? new Verdict.Wait(KeepReason.UNPIN_FAILED, "an unpin from before the restart may still be running", startDoubtUntil)
-                : new Verdict.Needed();
+                ? new ReleaseDecision.Wait(KeepReason.UNPIN_FAILED, "an unpin from before the restart may still be running",
+                        startDoubtUntil)
+                : new ReleaseDecision.Needed();
     }
 
-    private Verdict.Prove byOthers(KeepReason reason, Pin pin) {
+    private ReleaseDecision.Prove byOthers(KeepReason reason, Pin pin) {
         return proof(reason, pin, holders(pin).stream().filter(holder -> !holder.equals(peer.id())).toList());
     }
 
@@ -128,11 +129,11 @@ public final class ReleasePolicy {
         return pin.everywhere() ? peer.askConsensus(Consensus::peers) : Objects.requireNonNullElse(pin.allocations(), List.of());
     }
 
-    private static Verdict.Prove proof(KeepReason reason, Pin pin, List<PeerId> peers) {
-        return new Verdict.Prove(reason, pin, peers, Math.max(1, Math.min(pin.options().replicationMin(), peers.size())));
+    private static ReleaseDecision.Prove proof(KeepReason reason, Pin pin, List<PeerId> peers) {
+        return new ReleaseDecision.Prove(reason, pin, peers, Math.max(1, Math.min(pin.options().replicationMin(), peers.size())));
     }
 
-    private Verdict ofRemoved(Cid cid, @Nullable KeptCopy kept) {
+    private ReleaseDecision ofRemoved(Cid cid, @Nullable KeptCopy kept) {
         RemovedPin removed = removed(cid);
         Cid next = removed == null ? null : removed.replacedBy();
         if (kept != null && kept.reason() == KeepReason.RETENTION) {
@@ -145,7 +146,7 @@ public final class ReleasePolicy {
     }
 
     /** Follows the replacements to a pin of the pinset. The hold ends if the last of them was simply removed. */
-    private Verdict ofReplaced(Cid first, @Nullable RemovedPin removed) {
+    private ReleaseDecision ofReplaced(Cid first, @Nullable RemovedPin removed) {
         Set<Cid> seen = new HashSet<>();
         for (Cid next = first; next != null && seen.add(next);) {
             Pin successor = peer.pin(next);
@@ -153,7 +154,8 @@ public final class ReleasePolicy {
                 return bySuccessor(successor);
             }
             if (seen.size() == MAX_REPLACEMENTS) {
-                return new Verdict.Wait(KeepReason.REPLACED, "it was replaced more than " + MAX_REPLACEMENTS + " times in a row", 0);
+                return new ReleaseDecision.Wait(KeepReason.REPLACED, "it was replaced more than " + MAX_REPLACEMENTS + " times in a row",
+                        0);
             }
             RemovedPin replaced = removed(next);
             next = replaced == null ? null : replaced.replacedBy();
@@ -162,7 +164,7 @@ public final class ReleasePolicy {
     }
 
     /** The proof that a successor, or a shard of one, has its copies. */
-    Verdict.Prove bySuccessor(Pin successor) {
+    ReleaseDecision.Prove bySuccessor(Pin successor) {
         if (isLeaving) {
             return byOthers(KeepReason.REPLACED, successor);
         }
@@ -170,17 +172,18 @@ public final class ReleasePolicy {
     }
 
     /** What must happen with the copy of a removed pin if no successor needs it. */
-    Verdict retained(Cid cid) {
+    ReleaseDecision retained(Cid cid) {
         return retained(removed(cid));
     }
 
-    private Verdict retained(@Nullable RemovedPin removed) {
+    private ReleaseDecision retained(@Nullable RemovedPin removed) {
         Duration time = retention.get();
         if (removed == null || time.isZero() || removed.removedAt().plus(time).toEpochMilli() <= loop.now()) {
-            return new Verdict.Release();
+            return new ReleaseDecision.Release();
         }
         Instant end = removed.removedAt().plus(time);
-        return new Verdict.Wait(KeepReason.RETENTION, "its pin is in the trash, and its blocks stay until " + end, end.toEpochMilli());
+        return new ReleaseDecision.Wait(KeepReason.RETENTION, "its pin is in the trash, and its blocks stay until " + end,
+                end.toEpochMilli());
     }
 
     private @Nullable RemovedPin removed(Cid cid) {

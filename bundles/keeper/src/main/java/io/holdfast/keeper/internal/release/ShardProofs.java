@@ -35,7 +35,7 @@ public final class ShardProofs {
     }
 
     /** As {@link ProofCollector#collect}, for any pin. For a sharded root, it names the first part that lacks its copies. */
-    CompletionStage<String> collect(Verdict.Prove demand) {
+    CompletionStage<String> collect(ReleaseDecision.Prove demand) {
         ShardSet set = ShardSet.of(demand.pin()).orElse(null);
         if (set == null) {
             return proofs.collect(demand);

@@ -34,9 +34,9 @@ public final class KeeperMethods {
     /** Names one kept copy, or all of them. */
     public record Selection(@Nullable Cid cid) {}
 
-    private static final MsgpackCodec<Question> QUESTION = tuple(4,
+    private static final MsgpackCodec<ConfirmRequest> QUESTION = tuple(4,
             (out, q) -> cid(out, q.cid()).signed(q.position()).signed(q.placement()).bool(q.verifies()),
-            in -> new Question(cid(in), in.signed(), in.signed(), in.bool()));
+            in -> new ConfirmRequest(cid(in), in.signed(), in.signed(), in.bool()));
     private static final MsgpackCodec<Protect> PROTECTION = tuple(2, (out, p) -> Msgpack.PIN.write(out.signed(p.add()), p.pin()), in -> {
         long add = in.signed();
         return new Protect(Msgpack.PIN.read(in), add);
@@ -61,7 +61,7 @@ public final class KeeperMethods {
                     new KeeperStatus.Scrub(time(in), time(in), in.bool(), in.signed(), in.signed(), in.signed(), in.signed())));
 
     /** The reply is the reason for a refusal; empty if the copy is confirmed. */
-    public static final Unary<Question, String> CONFIRM = method("Confirm", QUESTION, Msgpack.TEXT);
+    public static final Unary<ConfirmRequest, String> CONFIRM = method("Confirm", QUESTION, Msgpack.TEXT);
     public static final Unary<Protect, Boolean> PROTECT = method("Protect", PROTECTION, FLAG);
     public static final Unary<Settle, Boolean> SETTLE = method("Settle", SETTLEMENT, FLAG);
     public static final Unary<List<Cid>, List<CopyRecord>> STATES = method("States", list(CID), list(STATE));

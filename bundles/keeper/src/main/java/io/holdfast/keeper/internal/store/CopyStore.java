@@ -20,8 +20,8 @@ public final class CopyStore implements AutoCloseable {
 
     private final CopyDatabase database;
     private final KeptCopies kept;
-    private final CopyTable<Damage> damaged;
-    private final CopyTable<Damage> suspect;
+    private final CopyTable<DamageRecord> damaged;
+    private final CopyTable<DamageRecord> suspect;
     private final CopyTable<LastVerification> verified;
     private final CopyTable<Long> doubts;
 
@@ -29,8 +29,8 @@ public final class CopyStore implements AutoCloseable {
     public CopyStore(OrderedStores stores) {
         database = new CopyDatabase(stores);
         kept = new KeptCopies(database);
-        damaged = new CopyTable<>(database, 'd', Damage::write, Damage::read);
-        suspect = new CopyTable<>(database, 's', Damage::write, Damage::read);
+        damaged = new CopyTable<>(database, 'd', DamageRecord::write, DamageRecord::read);
+        suspect = new CopyTable<>(database, 's', DamageRecord::write, DamageRecord::read);
         verified = new CopyTable<>(database, 'v', LastVerification::write, LastVerification::read);
         doubts = new CopyTable<>(database, 'u', (until, out) -> out.signed(until), MsgpackReader::signed);
         load();
@@ -45,12 +45,12 @@ public final class CopyStore implements AutoCloseable {
         return kept;
     }
 
-    public CopyTable<Damage> damaged() {
+    public CopyTable<DamageRecord> damaged() {
         return damaged;
     }
 
     /** Damaged copies that were unpinned. Their bad blocks may still be on the daemon, so a new pin must check them. */
-    public CopyTable<Damage> suspect() {
+    public CopyTable<DamageRecord> suspect() {
         return suspect;
     }
 
@@ -75,7 +75,7 @@ public final class CopyStore implements AutoCloseable {
 
     /** Drops what is known of a copy that this peer no longer holds. */
     public void forget(Cid cid) {
-        Damage damage = damaged.get(cid);
+        DamageRecord damage = damaged.get(cid);
         if (damage != null) {
             suspect.set(cid, damage);
             damaged.set(cid, null);
@@ -86,7 +86,7 @@ public final class CopyStore implements AutoCloseable {
     /** All records of this CID, for operators. */
     public CopyRecord state(Cid cid) {
         LastVerification last = verified.get(cid);
-        Damage damage = damaged.get(cid);
+        DamageRecord damage = damaged.get(cid);
         KeptCopy copy = kept.get(cid);
         Instant keptSince = copy == null ? null : Instant.ofEpochMilli(copy.since());
         return new CopyRecord(cid, last == null ? -1 : last.bytes(), last == null ? null : Instant.ofEpochMilli(last.at()),

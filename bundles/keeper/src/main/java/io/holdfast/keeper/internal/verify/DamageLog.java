@@ -3,7 +3,7 @@ package io.holdfast.keeper.internal.verify;
 import io.holdfast.keeper.internal.loop.CidActivity;
 import io.holdfast.keeper.internal.loop.KeeperContext;
 import io.holdfast.keeper.internal.store.CopyStore;
-import io.holdfast.keeper.internal.store.Damage;
+import io.holdfast.keeper.internal.store.DamageRecord;
 import io.holdfast.model.Cid;
 import io.holdfast.spi.event.Event;
 import io.holdfast.spi.event.EventKind;
@@ -52,7 +52,7 @@ public final class DamageLog {
     /** Also voids the verifications of this copy that are running or recent. */
     void damaged(Cid cid, String text) {
         String problem = text.substring(0, Math.min(text.length(), MAX_PROBLEM));
-        Damage known = store.damaged().get(cid);
+        DamageRecord known = store.damaged().get(cid);
         context.activity().cancel(cid, CidActivity.Purpose.CHECK);
         if (known == null) {
             found.increment();
@@ -61,7 +61,7 @@ public final class DamageLog {
             }
             publish(EventKind.DAMAGE, cid, Map.of("error", problem));
         }
-        store.damaged().set(cid, new Damage(problem, known == null ? context.loop().now() : known.since()));
+        store.damaged().set(cid, new DamageRecord(problem, known == null ? context.loop().now() : known.since()));
     }
 
     /** A verification has found the copy whole. */

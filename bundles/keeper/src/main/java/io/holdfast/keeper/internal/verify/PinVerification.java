@@ -20,9 +20,9 @@ import org.jspecify.annotations.NullMarked;
 public final class PinVerification {
 
     private final KeeperContext context;
-    private final Verifier verifier;
+    private final CopyVerifier verifier;
 
-    public PinVerification(KeeperContext context, Verifier verifier) {
+    public PinVerification(KeeperContext context, CopyVerifier verifier) {
         this.context = context;
         this.verifier = verifier;
     }

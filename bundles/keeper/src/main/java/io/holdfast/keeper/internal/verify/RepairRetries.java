@@ -1,9 +1,9 @@
 package io.holdfast.keeper.internal.verify;
 
 import io.holdfast.keeper.internal.loop.KeeperContext;
-import io.holdfast.keeper.internal.loop.LocalPeer;
+import io.holdfast.keeper.internal.loop.KeeperPeer;
 import io.holdfast.keeper.internal.store.CopyTable;
-import io.holdfast.keeper.internal.store.Damage;
+import io.holdfast.keeper.internal.store.DamageRecord;
 import io.holdfast.model.Cid;
 import java.time.Duration;
 import java.util.List;
@@ -63,7 +63,7 @@ public final class RepairRetries {
         if (context.peer().isAllocated(context.peer().pin(cid))) {
             return damages.tellTracker(cid);
         }
-        return context.peer().daemon(daemon -> LocalPeer.holds(daemon, cid)).thenAcceptAsync(isHeld -> {
+        return context.peer().daemon(daemon -> KeeperPeer.holds(daemon, cid)).thenAcceptAsync(isHeld -> {
             if (!isHeld) {
                 context.store().forget(cid);
             }
@@ -71,7 +71,7 @@ public final class RepairRetries {
     }
 
     private void dropOldSuspects() {
-        List<CopyTable.Row<Damage>> page = context.store().suspect().after(afterSuspect, PAGE * PAGE);
+        List<CopyTable.Row<DamageRecord>> page = context.store().suspect().after(afterSuspect, PAGE * PAGE);
         afterSuspect = page.size() < PAGE * PAGE ? null : page.get(page.size() - 1).cid();
         page.stream().filter(row -> row.value().since() + SUSPECT_MILLIS < context.loop().now())
                 .forEach(row -> context.store().suspect().set(row.cid(), null));

@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.holdfast.keeper.internal.KeeperConfig;
 import io.holdfast.keeper.internal.loop.KeeperContext;
 import io.holdfast.keeper.internal.loop.KeeperLoop;
-import io.holdfast.keeper.internal.loop.LocalPeer;
+import io.holdfast.keeper.internal.loop.KeeperPeer;
 import io.holdfast.keeper.internal.loop.Throttle;
 import io.holdfast.keeper.internal.store.LastVerification;
 import io.holdfast.keeper.internal.store.ScrubPass;
@@ -41,7 +41,7 @@ public final class Scrubber {
 
     private final KeeperContext context;
     private final KeeperLoop loop;
-    private final Verifier verifier;
+    private final CopyVerifier verifier;
     private final Consumer<Cid> surplus;
     private final Supplier<KeeperConfig> config;
     private final Throttle calls;
@@ -52,7 +52,7 @@ public final class Scrubber {
     private long notBefore;
 
     /** @param surplus takes a CID that the daemon pins although it is allocated elsewhere */
-    public Scrubber(KeeperContext context, Verifier verifier, Consumer<Cid> surplus, Supplier<KeeperConfig> config) {
+    public Scrubber(KeeperContext context, CopyVerifier verifier, Consumer<Cid> surplus, Supplier<KeeperConfig> config) {
         this.context = context;
         this.loop = context.loop();
         this.verifier = verifier;
@@ -129,7 +129,7 @@ public final class Scrubber {
             return completedFuture(null);
         }
         if (!context.peer().isAllocated(pin)) {
-            return pace.afterBlock(0).thenCompose(paced -> context.peer().daemon(daemon -> LocalPeer.holds(daemon, cid)))
+            return pace.afterBlock(0).thenCompose(paced -> context.peer().daemon(daemon -> KeeperPeer.holds(daemon, cid)))
                     .thenComposeAsync(isHeld -> isHeld ? visitSurplus(pin, begun) : completedFuture(null), loop);
         }
         return verify(pin, begun);

@@ -3,8 +3,8 @@ package io.holdfast.transfer.internal.backup;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.transfer.internal.backup.LocationTable.Place;
-import io.holdfast.transfer.internal.copy.Blocks;
-import io.holdfast.transfer.internal.copy.Calls;
+import io.holdfast.transfer.internal.copy.BlockChecks;
+import io.holdfast.transfer.internal.copy.BlockingCalls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -62,7 +62,7 @@ final class BackupBlocks implements AutoCloseable {
     }
 
     private static List<BlockLocation> locations(Path car) {
-        Calls.checkInterrupt();
+        BlockingCalls.checkInterrupt();
         return CarIndex.read(BackupFolder.indexOf(car)).orElseGet(() -> CarIndex.scan(car));
     }
 
@@ -72,11 +72,11 @@ final class BackupBlocks implements AutoCloseable {
         for (Place place : places(cid)) {
             Path car = cars.get(place.car());
             try {
-                return Blocks.checked(cid, read(car, place.location()));
+                return BlockChecks.checked(cid, read(car, place.location()));
             } catch (NoSuchFileException e) {
                 problem = car + " is missing";
             } catch (IOException e) {
-                Calls.checkInterrupt();
+                BlockingCalls.checkInterrupt();
                 problem = car + " is unreadable: " + e.getMessage();
             } catch (ClusterException e) {
                 problem = car + " is damaged: the block at byte " + place.location().offset() + " does not match its hash";
@@ -95,7 +95,7 @@ final class BackupBlocks implements AutoCloseable {
         try {
             return table.find(BlockLocation.keyOf(cid));
         } catch (IOException e) {
-            Calls.checkInterrupt();
+            BlockingCalls.checkInterrupt();
             throw new UncheckedIOException(e);
         }
     }

@@ -10,7 +10,7 @@ import io.holdfast.spi.transfer.ContentTransfers.PinsetBackup;
 import io.holdfast.spi.transfer.Transfer;
 import io.holdfast.spi.transfer.Transfer.Phase;
 import io.holdfast.spi.transfer.TransferListener;
-import io.holdfast.transfer.internal.copy.Calls;
+import io.holdfast.transfer.internal.copy.BlockingCalls;
 import io.holdfast.transfer.internal.copy.TransferCounts;
 import io.holdfast.transfer.internal.copy.TransferPeer;
 import java.io.IOException;
@@ -45,7 +45,7 @@ public final class ContentBackup {
                 writeContent(unfinished.resolve("state"), dags, counts);
                 cars.finish();
             }
-            Calls.checkInterrupt();
+            BlockingCalls.checkInterrupt();
             Transfer end = counts.in(Phase.DONE);
             return new Transfer(folder.commit(unfinished, begun).toString(), Phase.DONE, end.visited(), end.total(), end.copied(),
                     end.bytes(), end.failed(), end.problem());

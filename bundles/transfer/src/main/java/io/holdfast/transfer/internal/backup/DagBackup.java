@@ -3,9 +3,9 @@ package io.holdfast.transfer.internal.backup;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.model.Pin;
-import io.holdfast.transfer.internal.copy.Blocks;
-import io.holdfast.transfer.internal.copy.Calls;
-import io.holdfast.transfer.internal.copy.MemberBlocks;
+import io.holdfast.transfer.internal.copy.BlockChecks;
+import io.holdfast.transfer.internal.copy.BlockingCalls;
+import io.holdfast.transfer.internal.copy.PinBlockFetcher;
 import io.holdfast.transfer.internal.copy.TransferPeer;
 import io.holdfast.unixfs.BlockSet;
 import io.holdfast.unixfs.DagWalker;
@@ -50,7 +50,7 @@ final class DagBackup implements AutoCloseable {
     /** Writes as much of the pin as it can read. Returns the first problem if the pin is incomplete. */
     Optional<String> write(Pin pin) throws IOException {
         Queue<Read> reads = new ArrayDeque<>();
-        try (DagWalker walker = new DagWalker(WalkScale.DAG); MemberBlocks members = peer.members(pin)) {
+        try (DagWalker walker = new DagWalker(WalkScale.DAG); PinBlockFetcher members = peer.members(pin)) {
             walker.push(new Step(pin.cid(), pin.maxDepth()));
             String first = null;
             int failures = 0;
@@ -69,9 +69,9 @@ final class DagBackup implements AutoCloseable {
     }
 
     /** Starts more reads, and returns whether any are under way. */
-    private boolean fill(Queue<Read> reads, DagWalker walker, MemberBlocks members) {
+    private boolean fill(Queue<Read> reads, DagWalker walker, PinBlockFetcher members) {
         while (reads.size() < READS_AT_ONCE) {
-            Calls.checkInterrupt();
+            BlockingCalls.checkInterrupt();
             Step step = walker.next();
             if (step == null) {
                 break;
@@ -84,13 +84,13 @@ final class DagBackup implements AutoCloseable {
         return !reads.isEmpty();
     }
 
-    private Read start(Step step, MemberBlocks members) {
+    private Read start(Step step, PinBlockFetcher members) {
         Cid cid = step.cid();
-        ByteBuffer known = Blocks.isInline(cid) ? Blocks.inline(cid) : fromBackup(cid);
+        ByteBuffer known = BlockChecks.isInline(cid) ? BlockChecks.inline(cid) : fromBackup(cid);
         if (known != null) {
             return new Read(step, CompletableFuture.completedFuture(known), false);
         }
-        return new Read(step, peer.ipfs().call(daemon -> daemon.getLocalBlock(cid)).thenApply(block -> Blocks.checked(cid, block))
+        return new Read(step, peer.ipfs().call(daemon -> daemon.getLocalBlock(cid)).thenApply(block -> BlockChecks.checked(cid, block))
                 .exceptionallyCompose(local -> members.read(cid).exceptionally(remote -> {
                     throw notFound(ClusterException.of(local), ClusterException.of(remote));
                 })).toCompletableFuture(), true);
@@ -112,7 +112,7 @@ final class DagBackup implements AutoCloseable {
     private @Nullable String finish(Read read, DagWalker walker) throws IOException {
         Cid cid = read.step.cid();
         try {
-            ByteBuffer block = Calls.await(read.block);
+            ByteBuffer block = BlockingCalls.await(read.block);
             boolean isWritten = read.isNew && written.add(cid.multihash().toBytes());
             if (isWritten) {
                 cars.write(cid, block);
@@ -121,7 +121,7 @@ final class DagBackup implements AutoCloseable {
             walker.expand(read.step, block);
             return null;
         } catch (ClusterException | MalformedBlockException e) {
-            return Blocks.problem(cid, String.valueOf(e.getMessage()));
+            return BlockChecks.problem(cid, String.valueOf(e.getMessage()));
         }
     }
 

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 
 /**
  * Where a {@link PinsetCopy} reads content. Thread-safe; calls block. Failures are {@link io.holdfast.model.ClusterException}s: an
- * {@link Calls#isOutage outage} stops the pass, and any other kind concerns only one pin.
+ * {@link BlockingCalls#isOutage outage} stops the pass, and any other kind concerns only one pin.
  */
 public interface ContentSource {
 

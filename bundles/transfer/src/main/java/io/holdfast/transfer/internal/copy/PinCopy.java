@@ -1,6 +1,6 @@
 package io.holdfast.transfer.internal.copy;
 
-import static io.holdfast.transfer.internal.copy.Calls.await;
+import static io.holdfast.transfer.internal.copy.BlockingCalls.await;
 
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
@@ -47,10 +47,10 @@ final class PinCopy {
         try (DagWalker walker = new DagWalker(WalkScale.DAG)) {
             expand(walker, new Step(pin.cid(), pin.maxDepth()), read(pin.cid()));
             while (!copyBatch(walker)) {
-                Calls.checkInterrupt();
+                BlockingCalls.checkInterrupt();
             }
         } catch (ClusterException e) {
-            if (!Calls.isOutage(e)) {
+            if (!BlockingCalls.isOutage(e)) {
                 temporary.release();
             }
             throw e;
@@ -74,7 +74,7 @@ final class PinCopy {
                 }
                 return isLast;
             } catch (ClusterException e) {
-                if (Calls.isOutage(e)) {
+                if (BlockingCalls.isOutage(e)) {
                     throw e;
                 }
             }
@@ -89,7 +89,7 @@ final class PinCopy {
     /** Uploads the next blocks, adds them to the list, and returns whether they were the last ones. */
     private boolean fill(BlockUpload upload, DagWalker walker, List<Cid> batch) {
         for (long bytes = 0; batch.size() < BATCH_BLOCKS && bytes < BATCH_BYTES;) {
-            Calls.checkInterrupt();
+            BlockingCalls.checkInterrupt();
             Step step = walker.next();
             if (step == null) {
                 // the root goes last: a pin that waits for it in kubo then finds all other blocks
@@ -106,7 +106,7 @@ final class PinCopy {
     }
 
     private int add(BlockUpload upload, List<Cid> batch, Cid cid, ByteBuffer block) {
-        if (Blocks.isInline(cid)) {
+        if (BlockChecks.isInline(cid)) {
             return 0;
         }
         int size = block.remaining();
@@ -129,7 +129,7 @@ final class PinCopy {
             temporary.hold(upload, blocks);
             return;
         } catch (ClusterException e) {
-            if (Calls.isOutage(e) || attempt == ATTEMPTS_PER_BLOCK) {
+            if (BlockingCalls.isOutage(e) || attempt == ATTEMPTS_PER_BLOCK) {
                 throw e;
             }
         }
@@ -143,18 +143,18 @@ final class PinCopy {
     }
 
     private void pinStored() {
-        Calls.awaitProgress(target.pinTimeout(), progress -> target.pinStored(pin, progress));
+        BlockingCalls.awaitProgress(target.pinTimeout(), progress -> target.pinStored(pin, progress));
     }
 
     private ByteBuffer read(Cid cid) {
-        return Blocks.isInline(cid) ? Blocks.inline(cid) : source.apply(cid);
+        return BlockChecks.isInline(cid) ? BlockChecks.inline(cid) : source.apply(cid);
     }
 
     private static void expand(DagWalker walker, Step step, ByteBuffer block) {
         try {
             walker.expand(step, block);
         } catch (MalformedBlockException e) {
-            throw new ClusterException.Invalid(Blocks.problem(step.cid(), String.valueOf(e.getMessage())));
+            throw new ClusterException.Invalid(BlockChecks.problem(step.cid(), String.valueOf(e.getMessage())));
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.holdfast.transfer.internal.copy;
 
-import static io.holdfast.transfer.internal.copy.Calls.await;
+import static io.holdfast.transfer.internal.copy.BlockingCalls.await;
 
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Copies the content of many pins from a source to the serving daemon, {@value #WORKERS} pins at a time. A pin that fails is counted, and
- * the others go on. An {@link Calls#isOutage outage} or a switch of connectors throws. For one thread, which closes it.
+ * the others go on. An {@link BlockingCalls#isOutage outage} or a switch of connectors throws. For one thread, which closes it.
  */
 public final class PinsetCopy implements AutoCloseable {
     public static final int PAGE = 128;
@@ -42,7 +42,7 @@ public final class PinsetCopy implements AutoCloseable {
     private final TransferCounts counts;
     private final Lease<IpfsConnector> lease;
     private final IpfsConnector target;
-    private final ExecutorService workers = Executors.newFixedThreadPool(WORKERS, Calls.threads("holdfast-transfer-worker"));
+    private final ExecutorService workers = Executors.newFixedThreadPool(WORKERS, BlockingCalls.threads("holdfast-transfer-worker"));
     private final CompletionService<Pin> results = new ExecutorCompletionService<>(workers);
     private volatile boolean isRevoked;
 
@@ -106,7 +106,7 @@ public final class PinsetCopy implements AutoCloseable {
                 results.take().get();
             }
         } catch (InterruptedException e) {
-            throw Calls.interrupted();
+            throw BlockingCalls.interrupted();
         } catch (ExecutionException e) {
             throw isRevoked ? switched() : ClusterException.of(e.getCause());
         } catch (RuntimeException e) {
@@ -115,7 +115,7 @@ public final class PinsetCopy implements AutoCloseable {
     }
 
     private static ClusterException switched() {
-        return Calls.outage("the IPFS connector was switched or stopped");
+        return BlockingCalls.outage("the IPFS connector was switched or stopped");
     }
 
     private Callable<Pin> task(Pin pin, Runnable onVisited) {
@@ -126,7 +126,7 @@ public final class PinsetCopy implements AutoCloseable {
             try {
                 visit(pin);
             } catch (ClusterException e) {
-                if (Calls.isOutage(e)) {
+                if (BlockingCalls.isOutage(e)) {
                     throw e;
                 }
                 counts.addFailed(pin, String.valueOf(e.getMessage()));
@@ -144,7 +144,7 @@ public final class PinsetCopy implements AutoCloseable {
         boolean wasPinned = await(target.pinStatus(pin.cid(), PinMode.ofDepth(pin.maxDepth()))).isPinned(pin.maxDepth());
         boolean isNeeded = wasPinned ? source.replacesDamagedCopies() && source.covers(pin) && !verify(pin).isWhole() : source.covers(pin);
         if (isNeeded) {
-            try (MemberBlocks members = peer.members(pin);
+            try (PinBlockFetcher members = peer.members(pin);
                     TemporaryPins.Journal temporary = peer.temporaryPins().new Journal(target, pin.cid())) {
                 new PinCopy(pin, cid -> read(cid, members), target, temporary, counts::addBytes).run();
             }
@@ -160,7 +160,7 @@ public final class PinsetCopy implements AutoCloseable {
     }
 
     private Verification verify(Pin pin) {
-        return Calls.awaitProgress(target.pinTimeout(), progress -> target.verify(pin, bytes -> {
+        return BlockingCalls.awaitProgress(target.pinTimeout(), progress -> target.verify(pin, bytes -> {
             progress.accept(bytes);
             return ReadPace.UNLIMITED.afterBlock(bytes);
         }));
@@ -175,18 +175,18 @@ public final class PinsetCopy implements AutoCloseable {
     }
 
     /** The source may have the last copy of some blocks, while only the target or another member has the rest. */
-    private ByteBuffer read(Cid cid, MemberBlocks members) {
+    private ByteBuffer read(Cid cid, PinBlockFetcher members) {
         try {
             return source.read(cid);
         } catch (ClusterException e) {
-            if (Calls.isOutage(e)) {
+            if (BlockingCalls.isOutage(e)) {
                 throw e;
             }
             try {
-                return await(target.getLocalBlock(cid).thenApply(block -> Blocks.checked(cid, block))
+                return await(target.getLocalBlock(cid).thenApply(block -> BlockChecks.checked(cid, block))
                         .exceptionallyCompose(missing -> members.read(cid)));
             } catch (ClusterException elsewhere) {
-                throw new ClusterException.NotFound(Blocks.problem(cid, String.valueOf(e.getMessage())));
+                throw new ClusterException.NotFound(BlockChecks.problem(cid, String.valueOf(e.getMessage())));
             }
         }
     }

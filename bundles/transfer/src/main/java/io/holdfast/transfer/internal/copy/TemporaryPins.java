@@ -1,6 +1,6 @@
 package io.holdfast.transfer.internal.copy;
 
-import static io.holdfast.transfer.internal.copy.Calls.await;
+import static io.holdfast.transfer.internal.copy.BlockingCalls.await;
 
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
@@ -72,7 +72,7 @@ final class TemporaryPins {
             Folders.force(folder);
             await(upload.put(cid, node));
             await(upload.end());
-            Calls.awaitProgress(daemon.pinTimeout(), progress -> daemon.pinStored(Pin.of(cid), progress));
+            BlockingCalls.awaitProgress(daemon.pinTimeout(), progress -> daemon.pinStored(Pin.of(cid), progress));
         }
 
         void release() throws IOException {
@@ -138,7 +138,7 @@ final class TemporaryPins {
         } catch (IllegalArgumentException e) {
             LOG.debug("skipped an incomplete line of the journal: {}", e.getMessage());
         } catch (ClusterException e) {
-            if (Calls.isOutage(e)) {
+            if (BlockingCalls.isOutage(e)) {
                 throw e;
             }
             LOG.warn("the temporary pin {} stays on the IPFS daemon: {}", line, e.getMessage());

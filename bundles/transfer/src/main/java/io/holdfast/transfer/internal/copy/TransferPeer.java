@@ -1,6 +1,6 @@
 package io.holdfast.transfer.internal.copy;
 
-import static io.holdfast.transfer.internal.copy.Calls.await;
+import static io.holdfast.transfer.internal.copy.BlockingCalls.await;
 
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
@@ -77,8 +77,8 @@ public final class TransferPeer {
         return part(State.class).get(state -> state.get(cid));
     }
 
-    public MemberBlocks members(Pin pin) {
-        return new MemberBlocks(exchange.get(), pin);
+    public PinBlockFetcher members(Pin pin) {
+        return new PinBlockFetcher(exchange.get(), pin);
     }
 
     TemporaryPins temporaryPins() {

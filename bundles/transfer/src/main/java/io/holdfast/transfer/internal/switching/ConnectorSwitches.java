@@ -8,7 +8,7 @@ import io.holdfast.spi.transfer.Transfer;
 import io.holdfast.spi.transfer.Transfer.Phase;
 import io.holdfast.transfer.internal.copy.BackgroundTransfer;
 import io.holdfast.transfer.internal.copy.BackgroundTransfer.BackOff;
-import io.holdfast.transfer.internal.copy.Calls;
+import io.holdfast.transfer.internal.copy.BlockingCalls;
 import io.holdfast.transfer.internal.copy.TransferPeer;
 import io.holdfast.transfer.internal.switching.SwitchRecord.Old;
 import java.nio.ByteBuffer;
@@ -38,11 +38,12 @@ public final class ConnectorSwitches implements AutoCloseable {
     private static final int TICKS_PER_ID = 12;
 
     private final TransferPeer peer;
-    private final Connectors connectors;
+    private final ConnectorVariants connectors;
     private final BackOff backOff;
     private final Map<String, Running> running = new ConcurrentSkipListMap<>();
     private final Map<String, Transfer> finished = new ConcurrentSkipListMap<>();
-    private final ScheduledThreadPoolExecutor control = new ScheduledThreadPoolExecutor(1, Calls.threads("holdfast-transfer-control"));
+    private final ScheduledThreadPoolExecutor control = new ScheduledThreadPoolExecutor(1,
+            BlockingCalls.threads("holdfast-transfer-control"));
     /** The serving variant for which {@link #running} is up to date. */
     private volatile String followed = "";
     private volatile String refusal = "";
@@ -51,7 +52,7 @@ public final class ConnectorSwitches implements AutoCloseable {
 
     private record Running(OldStore store, BackgroundTransfer transfer) {}
 
-    public ConnectorSwitches(TransferPeer peer, Connectors connectors, BackOff backOff) {
+    public ConnectorSwitches(TransferPeer peer, ConnectorVariants connectors, BackOff backOff) {
         this.peer = peer;
         this.connectors = connectors;
         this.backOff = backOff;
@@ -192,7 +193,7 @@ public final class ConnectorSwitches implements AutoCloseable {
 
     /** Gives up the transfer from this variant, and returns whether there was one. Blocks. */
     public boolean end(String variant) {
-        return Calls.await(CompletableFuture.supplyAsync(() -> {
+        return BlockingCalls.await(CompletableFuture.supplyAsync(() -> {
             follow(false);
             Running old = running.get(variant);
             if (old == null) {

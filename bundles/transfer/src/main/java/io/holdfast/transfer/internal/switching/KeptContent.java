@@ -1,6 +1,6 @@
 package io.holdfast.transfer.internal.switching;
 
-import static io.holdfast.transfer.internal.copy.Calls.await;
+import static io.holdfast.transfer.internal.copy.BlockingCalls.await;
 
 import io.holdfast.model.Cid;
 import io.holdfast.model.IpfsPin;

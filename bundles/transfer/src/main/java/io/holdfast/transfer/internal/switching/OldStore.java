@@ -3,9 +3,9 @@ package io.holdfast.transfer.internal.switching;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.spi.ipfs.IpfsConnector;
-import io.holdfast.transfer.internal.copy.Blocks;
-import io.holdfast.transfer.internal.copy.Calls;
-import io.holdfast.transfer.internal.switching.Connectors.OpenConnector;
+import io.holdfast.transfer.internal.copy.BlockChecks;
+import io.holdfast.transfer.internal.copy.BlockingCalls;
+import io.holdfast.transfer.internal.switching.ConnectorVariants.OpenConnector;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,13 +19,13 @@ final class OldStore implements AutoCloseable {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
     private final String variant;
-    private final Connectors connectors;
+    private final ConnectorVariants connectors;
     private volatile @Nullable OpenConnector open;
     /** After a read has timed out, clients do not wait for this store until this time. */
     private volatile long skippedUntil = System.nanoTime();
     private boolean isClosed;
 
-    OldStore(String variant, Connectors connectors) {
+    OldStore(String variant, ConnectorVariants connectors) {
         this.variant = variant;
         this.connectors = connectors;
     }
@@ -33,7 +33,7 @@ final class OldStore implements AutoCloseable {
     /** Returns the connector, and starts it if it does not run. Blocks; throws {@code NotReady} if it cannot start. */
     synchronized IpfsConnector connector() {
         if (isClosed) {
-            throw Calls.outage("the transfer has ended");
+            throw BlockingCalls.outage("the transfer has ended");
         }
         OpenConnector current = open;
         if (current == null || current.isStale()) {
@@ -51,7 +51,8 @@ final class OldStore implements AutoCloseable {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         CompletableFuture<ByteBuffer> read = current.service().getLocalBlock(cid);
-        return read.thenApply(block -> Optional.of(Blocks.checked(cid, block))).orTimeout(READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        return read.thenApply(block -> Optional.of(BlockChecks.checked(cid, block)))
+                .orTimeout(READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(e -> {
                     if (ClusterException.of(e).getCause() instanceof TimeoutException) {
                         skippedUntil = System.nanoTime() + READ_TIMEOUT.multipliedBy(3).toNanos();

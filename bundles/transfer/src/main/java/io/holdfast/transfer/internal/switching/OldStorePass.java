@@ -1,6 +1,6 @@
 package io.holdfast.transfer.internal.switching;
 
-import static io.holdfast.transfer.internal.copy.Calls.await;
+import static io.holdfast.transfer.internal.copy.BlockingCalls.await;
 
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
@@ -12,8 +12,8 @@ import io.holdfast.spi.transfer.Transfer;
 import io.holdfast.spi.transfer.Transfer.Phase;
 import io.holdfast.spi.transfer.TransferListener;
 import io.holdfast.transfer.internal.copy.BackgroundTransfer;
-import io.holdfast.transfer.internal.copy.Blocks;
-import io.holdfast.transfer.internal.copy.Calls;
+import io.holdfast.transfer.internal.copy.BlockChecks;
+import io.holdfast.transfer.internal.copy.BlockingCalls;
 import io.holdfast.transfer.internal.copy.ContentSource;
 import io.holdfast.transfer.internal.copy.PinsetCopy;
 import io.holdfast.transfer.internal.copy.TransferCounts;
@@ -84,7 +84,7 @@ final class OldStorePass implements BackgroundTransfer.Pass {
             return String.valueOf(await(old.id()).id());
         } catch (ClusterException.NotReady e) {
             if (!position.daemon().equals(SwitchRecord.UNKNOWN)) {
-                throw Calls.outage("the old daemon does not answer: " + e.getMessage());
+                throw BlockingCalls.outage("the old daemon does not answer: " + e.getMessage());
             }
             LOG.warn("the IPFS daemon behind '{}' has never answered, so no content is copied from it: {}", position.variant(),
                     e.getMessage());
@@ -104,7 +104,7 @@ final class OldStorePass implements BackgroundTransfer.Pass {
 
         @Override
         public ByteBuffer read(Cid cid) {
-            return Blocks.checked(cid, await(old.getLocalBlock(cid)));
+            return BlockChecks.checked(cid, await(old.getLocalBlock(cid)));
         }
     }
 }

@@ -46,7 +46,8 @@ class SnapshotsTest {
     private Peer follower;
 
     /** What raft would say. */
-    private record Log(MemoryState state, AtomicLong first, AtomicLong installed, AtomicReference<String> suspended) implements SnapshotLog {
+    private record Log(MemoryState state, AtomicLong first, AtomicLong installed, AtomicReference<String> suspended)
+            implements SnapshotLog {
         @Override
         public long commitIndex() {
             return state.position();

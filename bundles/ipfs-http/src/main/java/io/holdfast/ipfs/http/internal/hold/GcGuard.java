@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives each upload a {@link Protection} from garbage collection. Blocks that come without an upload share one. Thread-safe: one lock
+ * Gives each upload a {@link GcProtection} from garbage collection. Blocks that come without an upload share one. Thread-safe: one lock
  * covers the guard and its protections.
  */
 @NullMarked
@@ -39,9 +39,9 @@ public final class GcGuard {
     final Limits limits;
     private final Supplier<GcHold> holds;
     private final ScheduledExecutorService timer;
-    private final Set<Protection> protections = new LinkedHashSet<>();
+    private final Set<GcProtection> protections = new LinkedHashSet<>();
     private final AtomicBoolean hasBeenGranted = new AtomicBoolean();
-    private @Nullable Protection shared;
+    private @Nullable GcProtection shared;
     private int suspensions;
     private boolean isTicking;
 
@@ -53,12 +53,12 @@ public final class GcGuard {
     }
 
     /** Begins the protection of one upload. */
-    public synchronized Protection begin() {
-        List<Protection> unclaimed = protections.stream().filter(Protection::isLingering).toList();
+    public synchronized GcProtection begin() {
+        List<GcProtection> unclaimed = protections.stream().filter(GcProtection::isLingering).toList();
         if (unclaimed.size() >= MAX_UNCLAIMED) {
             unclaimed.get(0).close();
         }
-        Protection protection = new Protection(this);
+        GcProtection protection = new GcProtection(this);
         protections.add(protection);
         if (!isTicking) {
             isTicking = true;
@@ -77,8 +77,9 @@ public final class GcGuard {
     }
 
     /** Takes over the protection of the upload that ended with this block, or else the shared one, or a new one. The caller closes it. */
-    public synchronized Protection claim(Cid root) {
-        Protection found = protections.stream().filter(p -> p.awaits(root)).findFirst().orElseGet(() -> shared == null ? begin() : shared);
+    public synchronized GcProtection claim(Cid root) {
+        GcProtection found = protections.stream().filter(p -> p.awaits(root)).findFirst().orElseGet(() -> shared == null ? begin()
+                : shared);
         if (found.equals(shared)) {
             shared = null;
         }
@@ -90,7 +91,7 @@ public final class GcGuard {
     public <T> CompletableFuture<T> without(Supplier<CompletableFuture<T>> call) {
         synchronized (this) {
             suspensions++;
-            protections.forEach(Protection::releaseHolds);
+            protections.forEach(GcProtection::releaseHolds);
         }
         CompletableFuture<T> running = call.get();
         running.whenComplete((value, e) -> resume());
@@ -125,7 +126,7 @@ public final class GcGuard {
         return answer;
     }
 
-    void forget(Protection protection) {
+    void forget(GcProtection protection) {
         protections.remove(protection);
         if (protection.equals(shared)) {
             shared = null;

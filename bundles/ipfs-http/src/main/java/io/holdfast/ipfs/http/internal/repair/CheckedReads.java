@@ -27,12 +27,12 @@ public final class CheckedReads {
     /** Each replacement holds a block in memory. Beyond the limit a bad block stays until the next read or the scrub. */
     private static final int MAX_REPLACEMENTS = 4;
 
-    private final MemberBlocks members;
+    private final MemberBlockFetcher members;
     private final BlockReplacer replacer;
     private final Jobs jobs;
     private final Semaphore replacements = new Semaphore(MAX_REPLACEMENTS);
 
-    public CheckedReads(MemberBlocks members, BlockReplacer replacer, Jobs jobs) {
+    public CheckedReads(MemberBlockFetcher members, BlockReplacer replacer, Jobs jobs) {
         this.members = members;
         this.replacer = replacer;
         this.jobs = jobs;

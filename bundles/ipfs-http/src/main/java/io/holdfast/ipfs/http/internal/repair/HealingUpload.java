@@ -1,6 +1,6 @@
 package io.holdfast.ipfs.http.internal.repair;
 
-import io.holdfast.ipfs.http.internal.hold.Protection;
+import io.holdfast.ipfs.http.internal.hold.GcProtection;
 import io.holdfast.ipfs.http.internal.job.Job;
 import io.holdfast.ipfs.http.internal.job.Jobs;
 import io.holdfast.model.Cid;
@@ -31,7 +31,7 @@ public final class HealingUpload implements BlockUpload {
     private static final int MAX_POSTPONED = 1024;
 
     private final BlockUpload upload;
-    private final Protection protection;
+    private final GcProtection protection;
     private final KuboBlocks kubo;
     private final BlockReplacer replacer;
     private final BiPredicate<Cid, ByteBuffer> isLeaf;
@@ -48,7 +48,8 @@ public final class HealingUpload implements BlockUpload {
     private volatile boolean hasEnded;
 
     /** Wraps an upload. It closes that upload and the protection. */
-    public HealingUpload(BlockUpload upload, Protection protection, PinRepair.Tools tools, Jobs jobs, BiPredicate<Cid, ByteBuffer> isLeaf) {
+    public HealingUpload(BlockUpload upload, GcProtection protection, PinRepair.Tools tools, Jobs jobs,
+            BiPredicate<Cid, ByteBuffer> isLeaf) {
         this.upload = upload;
         this.protection = protection;
         this.kubo = tools.kubo();

@@ -35,7 +35,7 @@ public final class PinRepair {
      *
      * @param searchTime how long kubo may look for one block on its network
      */
-    public record Tools(KuboBlocks kubo, DagVerifier verifier, MemberBlocks members, BlockReplacer replacer, Duration searchTime) {}
+    public record Tools(KuboBlocks kubo, DagVerifier verifier, MemberBlockFetcher members, BlockReplacer replacer, Duration searchTime) {}
 
     private final Tools tools;
     private final Job job;

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the blocks of one pin from other members, and asks the pin's holders first. Thread-safe; never blocks. */
-public final class MemberBlocks implements AutoCloseable {
+public final class PinBlockFetcher implements AutoCloseable {
     private final @Nullable BlockExchange exchange;
     private final Pin pin;
     private final Map<Cid, CompletableFuture<ByteBuffer>> wanted = new HashMap<>();
@@ -23,7 +23,7 @@ public final class MemberBlocks implements AutoCloseable {
     private boolean isClosed;
 
     /** Opens no session until the first read. The exchange is null on a node without a network. */
-    public MemberBlocks(@Nullable BlockExchange exchange, Pin pin) {
+    public PinBlockFetcher(@Nullable BlockExchange exchange, Pin pin) {
         this.exchange = exchange;
         this.pin = pin;
     }
@@ -33,7 +33,7 @@ public final class MemberBlocks implements AutoCloseable {
         CompletableFuture<ByteBuffer> block = new CompletableFuture<>();
         BlockSession open;
         synchronized (this) {
-            if (exchange == null || isClosed || Blocks.isOversized(cid)) {
+            if (exchange == null || isClosed || BlockChecks.isOversized(cid)) {
                 return CompletableFuture.failedFuture(new ClusterException.NotFound("no other member can be asked"));
             }
             CompletableFuture<ByteBuffer> running = wanted.putIfAbsent(cid, block);

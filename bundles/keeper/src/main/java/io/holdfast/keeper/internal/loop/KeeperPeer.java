@@ -29,16 +29,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The parts of this peer, as the keeper uses them. Calls that return a value block a bounded time while a part is swapped. */
 @NullMarked
-public record LocalPeer(PeerId id, Part<State> state, Part<Consensus> consensus, Part<PinTracker> tracker, Part<IpfsConnector> ipfs) {
+public record KeeperPeer(PeerId id, Part<State> state, Part<Consensus> consensus, Part<PinTracker> tracker, Part<IpfsConnector> ipfs) {
 
-    public static LocalPeer of(PeerId id, Parts parts) {
-        return new LocalPeer(id, parts.part(State.class), parts.part(Consensus.class), parts.part(PinTracker.class),
+    public static KeeperPeer of(PeerId id, Parts parts) {
+        return new KeeperPeer(id, parts.part(State.class), parts.part(Consensus.class), parts.part(PinTracker.class),
                 parts.part(IpfsConnector.class));
     }
 
     /** The pin without its name, metadata and origins, which can be large; null if the CID is not in the pinset. */
     public @Nullable Pin pin(Cid cid) {
-        return state.get(s -> s.get(cid).map(LocalPeer::slim)).orElse(null);
+        return state.get(s -> s.get(cid).map(KeeperPeer::slim)).orElse(null);
     }
 
     /** Up to {@code max} pins, as {@link #pin} returns them, after this CID (null: from the first). */

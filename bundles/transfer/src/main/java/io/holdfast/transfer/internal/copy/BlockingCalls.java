@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * Waits for asynchronous calls on a transfer's own thread. A failed call throws a {@link ClusterException}. An interrupt cancels the call,
  * stays set, and throws a {@link CancellationException}.
  */
-public final class Calls {
+public final class BlockingCalls {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private Calls() {}
+    private BlockingCalls() {}
 
     public static <T extends @Nullable Object> T await(CompletionStage<T> call) {
         return await(call.toCompletableFuture(), TIMEOUT, () -> 0);

@@ -1,7 +1,7 @@
 package io.holdfast.keeper.internal.release;
 
 import io.holdfast.keeper.internal.loop.KeeperLoop;
-import io.holdfast.keeper.internal.loop.LocalPeer;
+import io.holdfast.keeper.internal.loop.KeeperPeer;
 import io.holdfast.spi.consensus.Consensus;
 import io.holdfast.spi.state.State;
 import org.jspecify.annotations.NullMarked;
@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
  * then be missing from the State although its add was acknowledged. Thread-safe.
  */
 @NullMarked
-public final class CatchUp {
+public final class PinsetSyncCheck {
 
-    private final LocalPeer peer;
+    private final KeeperPeer peer;
     private final KeeperLoop loop;
     /** The history of the pinset that has caught up; null if none has. */
     private volatile @Nullable String history;
     private int round;
     private boolean isWaiting;
 
-    public CatchUp(LocalPeer peer, KeeperLoop loop) {
+    public PinsetSyncCheck(KeeperPeer peer, KeeperLoop loop) {
         this.peer = peer;
         this.loop = loop;
     }

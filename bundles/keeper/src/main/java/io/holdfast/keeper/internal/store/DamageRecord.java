@@ -10,13 +10,13 @@ import org.jspecify.annotations.NullMarked;
  * @param since when it was found, in milliseconds since 1970
  */
 @NullMarked
-public record Damage(String problem, long since) {
+public record DamageRecord(String problem, long since) {
 
     void write(MsgpackWriter out) {
         out.text(problem).signed(since);
     }
 
-    static Damage read(MsgpackReader in) {
-        return new Damage(in.text(), in.signed());
+    static DamageRecord read(MsgpackReader in) {
+        return new DamageRecord(in.text(), in.signed());
     }
 }

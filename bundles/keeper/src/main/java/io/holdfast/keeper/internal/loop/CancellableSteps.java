@@ -13,15 +13,15 @@ import org.jspecify.annotations.NullMarked;
 
 /** A call of several steps that can be aborted: when its result is cancelled or fails, the running step is cancelled. Thread-safe. */
 @NullMarked
-public final class Steps<R> {
+public final class CancellableSteps<R> {
 
     private final CompletableFuture<R> result = new CompletableFuture<>();
 
-    private Steps() {}
+    private CancellableSteps() {}
 
     /** Begins the call. It passes each step that can be cancelled through {@link #step}. */
-    public static <R> CompletableFuture<R> run(Function<Steps<R>, CompletionStage<R>> call) {
-        Steps<R> steps = new Steps<>();
+    public static <R> CompletableFuture<R> run(Function<CancellableSteps<R>, CompletionStage<R>> call) {
+        CancellableSteps<R> steps = new CancellableSteps<>();
         completedFuture(steps).thenCompose(call).thenAccept(steps.result::complete).exceptionally(e -> {
             steps.result.completeExceptionally(ClusterException.of(e));
             return null;

@@ -8,20 +8,20 @@ import org.jspecify.annotations.NullMarked;
 /** Tells whether a member really holds a copy that is allocated to it. */
 @NullMarked
 @FunctionalInterface
-public interface Copies {
+public interface HolderProbe {
 
     /** The state of one copy, from best to worst. */
-    enum Copy {
+    enum Presence {
         /** The daemon pins it, and no damage is known. */
-        THERE,
+        PRESENT,
         /** The peer or its daemon does not answer. */
         UNKNOWN,
         /** The peer lacks it, and is trying to get it. */
-        COMING,
+        FETCHING,
         /** The peer has failed several times to get it. */
         FAILED
     }
 
     /** Completes within a few seconds, and never fails. */
-    CompletionStage<Copy> ask(PeerId peer, Cid cid);
+    CompletionStage<Presence> ask(PeerId peer, Cid cid);
 }

@@ -15,11 +15,11 @@ import org.jspecify.annotations.NullMarked;
 
 /** Gets single blocks from the other members, whichever daemon they have. Thread-safe. */
 @NullMarked
-public final class MemberBlocks {
+public final class MemberBlockFetcher {
     private final Supplier<Optional<BlockExchange>> exchange;
     private final Jobs jobs;
 
-    public MemberBlocks(Supplier<Optional<BlockExchange>> exchange, Jobs jobs) {
+    public MemberBlockFetcher(Supplier<Optional<BlockExchange>> exchange, Jobs jobs) {
         this.exchange = exchange;
         this.jobs = jobs;
     }

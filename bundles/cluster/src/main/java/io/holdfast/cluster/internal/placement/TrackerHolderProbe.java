@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Asks the members' trackers. A tracker asks its daemon, and does not call a damaged copy pinned. */
 @NullMarked
-public final class MemberCopies implements Copies {
+public final class TrackerHolderProbe implements HolderProbe {
     /** After this many attempts, another peer gets a chance to hold the pin. */
     private static final int TRIES = 3;
     /** A client may be waiting. */
@@ -25,28 +25,28 @@ public final class MemberCopies implements Copies {
     private final Peers peers;
     private final Part<PinTracker> tracker;
 
-    public MemberCopies(PeerId self, Peers peers, Part<PinTracker> tracker) {
+    public TrackerHolderProbe(PeerId self, Peers peers, Part<PinTracker> tracker) {
         this.self = self;
         this.peers = peers;
         this.tracker = tracker;
     }
 
     @Override
-    public CompletionStage<Copy> ask(PeerId peer, Cid cid) {
+    public CompletionStage<Presence> ask(PeerId peer, Cid cid) {
         CompletionStage<PinInfo> status = peer.equals(self)
                 ? tracker.call(t -> t.status(cid)).toCompletableFuture().copy().orTimeout(LIMIT.toMillis(), TimeUnit.MILLISECONDS)
                 : peers.call(peer, RpcMethods.TRACKER_STATUS, cid, LIMIT);
-        return status.handle((info, e) -> e != null ? Copy.UNKNOWN : copy(info));
+        return status.handle((info, e) -> e != null ? Presence.UNKNOWN : presence(info));
     }
 
     /** What a tracker's status says about the copy. */
-    public static Copy copy(PinInfo info) {
+    public static Presence presence(PinInfo info) {
         if (info.status() == TrackerStatus.PINNED) {
-            return Copy.THERE;
+            return Presence.PRESENT;
         }
         if (info.status() == TrackerStatus.CLUSTER_ERROR) {
-            return Copy.UNKNOWN;
+            return Presence.UNKNOWN;
         }
-        return info.status() == TrackerStatus.PIN_ERROR && info.info().attemptCount() >= TRIES ? Copy.FAILED : Copy.COMING;
+        return info.status() == TrackerStatus.PIN_ERROR && info.info().attemptCount() >= TRIES ? Presence.FAILED : Presence.FETCHING;
     }
 }

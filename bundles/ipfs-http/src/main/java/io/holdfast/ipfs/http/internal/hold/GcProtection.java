@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * regularly. If kubo does not grant the next hold, a collection is waiting, and the old hold yields after the guard's patience.
  */
 @NullMarked
-public final class Protection implements AutoCloseable {
+public final class GcProtection implements AutoCloseable {
     private static final Duration GRANT_TIME = Duration.ofSeconds(1);
 
     private enum Phase {
@@ -30,7 +30,7 @@ public final class Protection implements AutoCloseable {
     private long openedAt;
     private long lingersSince;
 
-    Protection(GcGuard guard) {
+    GcProtection(GcGuard guard) {
         this.guard = guard;
     }
 

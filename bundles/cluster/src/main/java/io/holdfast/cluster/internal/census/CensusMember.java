@@ -5,7 +5,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** A member, and whether its copies can be read. */
 @NullMarked
-record Member(PeerId peer, Health health) {
+record CensusMember(PeerId peer, Health health) {
     enum Health {
         UP,
         /** Its daemon answers, but takes no more pins. */

@@ -17,16 +17,16 @@ import org.jspecify.annotations.NullMarked;
  * @param verifies  whether the peer must read its copy; otherwise it only asks its daemon for the pin
  */
 @NullMarked
-public record Question(Cid cid, long position, long placement, boolean verifies) {
+public record ConfirmRequest(Cid cid, long position, long placement, boolean verifies) {
 
     /** The question without a verification. */
-    public static Question about(Pin pin, long position) {
-        return new Question(pin.cid(), position, placement(pin), false);
+    public static ConfirmRequest about(Pin pin, long position) {
+        return new ConfirmRequest(pin.cid(), position, placement(pin), false);
     }
 
     /** The same question with a verification. */
-    public Question verified() {
-        return new Question(cid, position, placement, true);
+    public ConfirmRequest verified() {
+        return new ConfirmRequest(cid, position, placement, true);
     }
 
     /** Whether the asker's pin asks for the same copies as this one. */

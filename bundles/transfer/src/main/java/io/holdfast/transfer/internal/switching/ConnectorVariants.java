@@ -3,7 +3,7 @@ package io.holdfast.transfer.internal.switching;
 import io.holdfast.spi.ipfs.IpfsConnector;
 
 /** The IpfsConnector variants of this node. Thread-safe. */
-public interface Connectors {
+public interface ConnectorVariants {
 
     /** The variant that serves; empty if none does. Quick. */
     String serving();

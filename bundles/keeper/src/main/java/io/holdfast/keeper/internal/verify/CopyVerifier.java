@@ -3,14 +3,14 @@ package io.holdfast.keeper.internal.verify;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.holdfast.keeper.internal.loop.CancellableSteps;
 import io.holdfast.keeper.internal.loop.CidActivity;
 import io.holdfast.keeper.internal.loop.KeeperContext;
 import io.holdfast.keeper.internal.loop.KeeperLoop;
-import io.holdfast.keeper.internal.loop.LocalPeer;
-import io.holdfast.keeper.internal.loop.Steps;
+import io.holdfast.keeper.internal.loop.KeeperPeer;
 import io.holdfast.keeper.internal.loop.Throttle;
 import io.holdfast.keeper.internal.store.CopyStore;
-import io.holdfast.keeper.internal.store.Damage;
+import io.holdfast.keeper.internal.store.DamageRecord;
 import io.holdfast.keeper.internal.store.LastVerification;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
@@ -30,13 +30,13 @@ import org.jspecify.annotations.NullMarked;
 
 /** Has the daemon verify and repair copies, and records what it finds. Damage revokes the status {@code pinned}. */
 @NullMarked
-public final class Verifier {
+public final class CopyVerifier {
 
     private static final int MAX_RUNNING = 4;
     private static final int MAX_WAITING = 4096;
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-    private final LocalPeer peer;
+    private final KeeperPeer peer;
     private final KeeperLoop loop;
     private final CopyStore store;
     private final CidActivity activity;
@@ -44,7 +44,7 @@ public final class Verifier {
     private final Throttle throttle;
     private final LongAdder bytesRead = new LongAdder();
 
-    public Verifier(KeeperContext context, DamageLog damages) {
+    public CopyVerifier(KeeperContext context, DamageLog damages) {
         this.peer = context.peer();
         this.loop = context.loop();
         this.store = context.store();
@@ -73,14 +73,14 @@ public final class Verifier {
     public CompletableFuture<Void> repair(IpfsConnector daemon, Pin pin, LongConsumer progress) {
         AtomicLong blocks = new AtomicLong();
         LongConsumer growing = any -> progress.accept(blocks.incrementAndGet());
-        return Steps.run(steps -> steps.step(() -> daemon.repair(pin, growing)).exceptionally(e -> {
+        return CancellableSteps.run(steps -> steps.step(() -> daemon.repair(pin, growing)).exceptionally(e -> {
             throw explained(pin.cid(), ClusterException.of(e));
         }).thenCompose(done -> steps.step(() -> requireWhole(daemon, pin, growing))));
     }
 
     /** The tracker tells a daemon that is away or full by the kind of the failure. */
     private ClusterException explained(Cid cid, ClusterException failure) {
-        Damage damage = store.damaged().get(cid);
+        DamageRecord damage = store.damaged().get(cid);
         return damage == null || failure instanceof ClusterException.NotReady || failure instanceof ClusterException.NoSpace ? failure
                 : new ClusterException.Refused("the copy is damaged (" + damage.problem() + "), and its repair failed: "
                         + failure.getMessage());
@@ -88,7 +88,7 @@ public final class Verifier {
 
     /** Verifies now, and fails unless the copy is whole. Any thread; cancelling aborts it. */
     public CompletableFuture<Void> requireWhole(IpfsConnector daemon, Pin pin, LongConsumer progress) {
-        return Steps.run(steps -> steps.step(() -> check(daemon, pin, bytes -> {
+        return CancellableSteps.run(steps -> steps.step(() -> check(daemon, pin, bytes -> {
             progress.accept(1);
             return completedFuture(null);
         })).thenAccept(result -> {
@@ -103,7 +103,8 @@ public final class Verifier {
     private CompletableFuture<Verification> check(IpfsConnector daemon, Pin pin, ReadPace pace) {
         CidActivity.Watch watch = activity.watch(pin.cid(), CidActivity.Purpose.CHECK);
         long begun = loop.now();
-        CompletableFuture<Verification> checked = Steps.run(steps -> steps.step(() -> daemon.verify(pin, pace)).thenApplyAsync(result -> {
+        CompletableFuture<Verification> checked = CancellableSteps.run(steps -> steps.step(() -> daemon.verify(pin, pace))
+                .thenApplyAsync(result -> {
             bytesRead.add(result.bytes());
             if (!watch.isValid() && (result.isWhole() || store.damaged().get(pin.cid()) == null)) {
                 throw new ClusterException.NotReady("the copy of " + pin.cid() + " changed during its verification", RETRY_AFTER);

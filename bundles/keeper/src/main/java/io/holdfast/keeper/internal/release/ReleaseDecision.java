@@ -8,25 +8,25 @@ import org.jspecify.annotations.NullMarked;
 
 /** What must happen with this peer's copy of a CID. */
 @NullMarked
-sealed interface Verdict {
+sealed interface ReleaseDecision {
 
     /** The copy may go. */
-    record Release() implements Verdict {}
+    record Release() implements ReleaseDecision {}
 
     /** The pinset asks for the copy. */
-    record Needed() implements Verdict {}
+    record Needed() implements ReleaseDecision {}
 
     /**
      * The copy stays for now.
      *
      * @param until the time at which the reason ends by itself; 0 if that is unknown
      */
-    record Wait(KeepReason reason, String detail, long until) implements Verdict {}
+    record Wait(KeepReason reason, String detail, long until) implements ReleaseDecision {}
 
     /**
      * The copy stays until enough of these peers have confirmed their copies of this pin.
      *
      * @param pin of the same CID, or of the CID that has replaced it
      */
-    record Prove(KeepReason reason, Pin pin, List<PeerId> peers, int needed) implements Verdict {}
+    record Prove(KeepReason reason, Pin pin, List<PeerId> peers, int needed) implements ReleaseDecision {}
 }

@@ -6,11 +6,11 @@ import io.holdfast.model.Multihash;
 import java.nio.ByteBuffer;
 
 /** Rules for single blocks. */
-public final class Blocks {
+public final class BlockChecks {
     /** A link can be as large as a block. Messages do not quote a longer CID, and members are not asked for it. */
     private static final int MAX_CID = 1024;
 
-    private Blocks() {}
+    private BlockChecks() {}
 
     /** Whether the CID contains its block. No store has such a block. */
     public static boolean isInline(Cid cid) {
