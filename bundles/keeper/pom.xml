@@ -8,7 +8,7 @@
   </parent>
   <artifactId>keeper</artifactId>
   <name>Holdfast: keeper</name>
-  <description>CopyKeeper: releases copies only against proof, verifies them and has them repaired.</description>
+  <description>CopyKeeper: verifies copies, starts their repair, and releases them only after other peers have confirmed theirs.</description>
 
   <dependencies>
     <dependency><groupId>io.holdfast</groupId><artifactId>model</artifactId></dependency>

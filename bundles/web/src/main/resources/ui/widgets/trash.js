@@ -19,7 +19,7 @@ function restore({ cid, pin }) {
 
 /** @param {RemovedPin[]} removed the newest first @param {number} shown */
 export function trashList(removed, shown) {
-  if (!removed.length) return html`<section><h2>Trash</h2><p class="muted">No pin was removed lately.</p></section>`;
+  if (!removed.length) return html`<section><h2>Trash</h2><p class="muted">No pin was removed recently.</p></section>`;
   return html`<section><h2>Trash</h2>${table(removed.slice(0, shown), ({ cid }) => cid, [
     ['Name', 'name', ({ pin }) => html`<bdi>${pin.name.trim() || 'Unnamed'}</bdi>`],
     ['CID', '', ({ cid }) => copyable(cid)],

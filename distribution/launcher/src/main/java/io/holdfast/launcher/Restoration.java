@@ -36,7 +36,8 @@ final class Restoration {
     static final String PLAN = "plan";
     /** The entries that a restore and its node create in {@link #NEW}. A folder with other entries is not ours. */
     private static final Pattern STAGED = Pattern.compile(String.join("|", PIECES)
-            + "|plan|blocks|cache|copies|deploy|former-pinsets|transfers|cluster\\.lock|console\\.(sock|path)|identity\\.json\\.new|\\.holdfast-.*");
+            + "|plan|blocks|cache|copies|deploy|former-pinsets|transfers|cluster\\.lock|console\\.(sock|path)"
+            + "|identity\\.json\\.new|\\.holdfast-.*");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
 
     private final Path data;

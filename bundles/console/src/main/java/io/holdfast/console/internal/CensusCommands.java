@@ -43,7 +43,7 @@ public final class CensusCommands {
     }
 
     static Census census(Cluster cluster) {
-        return cluster.census().orElseThrow(() -> new CommandException("nobody counts copies: is the bundle cluster active?"));
+        return cluster.census().orElseThrow(() -> new CommandException("the copies cannot be counted now: is the bundle cluster active?"));
     }
 
     void lost(PrintStream out, String... words) {

@@ -84,8 +84,8 @@ final class ConsensusCommands {
         List<PeerStanding> peers = cluster.placement().map(p -> waiting.of(p.peers())).orElse(List.of());
         List<PeerStanding> found = peers.stream().filter(p -> p.name().equals(name) && members.contains(p.peer())).toList();
         if (found.size() != 1) {
-            throw new CommandException(command + ": found " + name + (found.isEmpty() ? ""
-                    : ", which is the name of " + found.size() + " peers")
+            throw new CommandException(command + ": found " + name
+                    + (found.isEmpty() ? "" : ", which is the name of " + found.size() + " peers")
                     + ", expected a member: " + members);
         }
         return found.get(0).peer();

@@ -52,7 +52,7 @@ public final class CopyCommands {
         CopyPrinter printer = printer(out, args);
         if (cid == null) {
             printer.each(WAITING.of(keepers.ask(printer.only(), (keeper, peer) -> keeper.startScrub(peer).thenApply(begun -> peer))),
-                    peer -> "verifies all its copies; holdfast:scrub shows the progress");
+                    peer -> "is verifying all its copies; holdfast:scrub shows the progress");
         } else {
             WAITING.of(cluster.allocation(cid));
             printer.verified(WAITING.of(keepers.ask(printer.only(), (keeper, peer) -> keeper.verify(peer, cid))));
@@ -78,7 +78,7 @@ public final class CopyCommands {
     }
 
     /** Lists the kept copies. */
-    @Descriptor("lists the copies that a peer may not give up yet, and why: kept [--peer P]")
+    @Descriptor("lists the copies that a peer may not release yet, and why: kept [--peer P]")
     public void kept(CommandSession session, String[] words) {
         kept(HoldfastCommands.out(session), words);
     }
@@ -89,7 +89,7 @@ public final class CopyCommands {
     }
 
     /** Releases kept copies without proof. */
-    @Descriptor("gives up kept copies without proof, which can destroy the last one: release --force <cid>|--all [--peer P]")
+    @Descriptor("releases kept copies without proof, which can destroy the last one: release --force <cid>|--all [--peer P]")
     public void release(CommandSession session, String[] words) {
         release(HoldfastCommands.out(session), words);
     }
@@ -98,7 +98,8 @@ public final class CopyCommands {
         Args args = new Args("release", words, Set.of("--all", "--force"), PEER);
         Cid cid = cidOrAll("release", args);
         if (!args.flag("--force")) {
-            throw new CommandException("release: a kept copy may be the last one, so expected --force. holdfast:kept says why it is kept");
+            throw new CommandException(
+                    "release: expected --force, because a kept copy may be the last one. holdfast:kept says why it is kept");
         }
         CopyPrinter printer = printer(out, args);
         printer.each(WAITING.of(keepers.ask(printer.only(), (keeper, peer) -> keeper.forceRelease(peer, cid))), CopyPrinter::released);

@@ -131,7 +131,7 @@ public final class DataCommands {
     private ContentTransfers transfers(String command) {
         ContentTransfers present = transfers;
         if (present == null) {
-            throw new CommandException(command + ": the bundle io.holdfast.transfer does not run, and only it copies content");
+            throw new CommandException(command + ": cannot copy content, because the bundle io.holdfast.transfer is not active");
         }
         return present;
     }

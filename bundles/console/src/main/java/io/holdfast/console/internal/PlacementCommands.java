@@ -43,7 +43,7 @@ public final class PlacementCommands {
         placement(HoldfastCommands.out(session), words);
     }
 
-    @Descriptor("shows the copies of a pin, why it is there, and where it would be if it were new: explain <cid>")
+    @Descriptor("shows the copies of a pin, why it is on those peers, and where a new pin would go: explain <cid>")
     public void explain(CommandSession session, String[] words) {
         explain(HoldfastCommands.out(session), words);
     }

@@ -27,7 +27,7 @@ public final class TransferCommands {
         this.transfers = transfers;
     }
 
-    @Descriptor("shows how far content has been copied from an old IPFS connector or a backup, or gives that up: transfers [end <name>]")
+    @Descriptor("shows or ends the transfers of content from an old IPFS connector or a backup: transfers [end <name>]")
     public void transfers(CommandSession session, String[] words) {
         List<String> rest = new Args("transfers", words, Set.of(), Set.of()).rest();
         if (rest.size() == 2 && rest.get(0).equals("end")) {

@@ -109,7 +109,7 @@ public final class MemberWatch {
             before.stream().filter(peer -> !now.contains(peer)).forEach(this::removed);
             lookAtDrains(monitor.get(serving -> serving.latest(DRAINING)));
         } catch (RuntimeException e) {
-            LOG.debug("cannot look at the members now: {}", e.toString());
+            LOG.debug("cannot check the members now: {}", e.toString());
         }
     }
 

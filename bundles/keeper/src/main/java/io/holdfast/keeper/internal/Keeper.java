@@ -171,7 +171,7 @@ public final class Keeper implements CopyKeeper, RpcEndpoint, EventListener, Met
             try {
                 subscription.close();
             } catch (Exception e) {
-                LOG.debug("a part is still watched", e);
+                LOG.debug("could not stop watching a part", e);
             }
         }
         loop.stop();

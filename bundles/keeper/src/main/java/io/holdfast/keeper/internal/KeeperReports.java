@@ -66,7 +66,7 @@ final class KeeperReports {
         sink.gauge("holdfast_copies_kept", "Copies that the pinset no longer asks for, and that this peer may not release yet.",
                 (double) context.store().kept().count());
         sink.gauge("holdfast_scrub_running", "1 while a pass of the scrub is unfinished.", pass != null && pass.isRunning() ? 1 : 0);
-        sink.gauge("holdfast_scrub_visited_pins", "Pins that the current or last pass has passed.",
+        sink.gauge("holdfast_scrub_visited_pins", "Pins that the current or last pass has visited.",
                 pass == null ? 0 : (double) pass.visited());
         sink.gauge("holdfast_scrub_begun_timestamp_seconds", "When the current or last pass began; 0 before the first.",
                 pass == null ? 0 : pass.begun() / 1000.0);

@@ -58,7 +58,7 @@ class WebClusterIT {
             visitor.follows("Content").sees("Every pin has a copy").presses("Verify all").confirms("Verify", "Started on 3 peers");
             visitor.sees("Ended").findsItAccessible();
             visitor.follows("Pins").follows("photos").presses("Unpin").confirms("Unpin", "Unpinned");
-            visitor.follows("Content").presses("Restore photos").confirms("Restore", "Restored").sees("No pin was removed lately");
+            visitor.follows("Content").presses("Restore photos").confirms("Restore", "Restored").sees("No pin was removed recently");
             visitor.follows("Parts").chooses("peer", "ams-2").presses("Show").sees("parts of ams-2");
             visitor.presses("Use map").confirms("Swap", "map serves");
             visitor.follows("Overview").sees("All 2 pins have their copies").sees("ams-2 swapped its tracker from durable to map");

@@ -101,7 +101,8 @@ public final class Overview implements RpcEndpoint {
     }
 
     Census census() {
-        return cluster.census().orElseThrow(() -> new ClusterException.NotReady("nobody counts copies now", Duration.ofSeconds(1)));
+        return cluster.census().orElseThrow(() -> new ClusterException.NotReady(
+                "the copies cannot be counted now: the cluster is starting or stopping", Duration.ofSeconds(1)));
     }
 
     CompletionStage<Fields> pin(Cid cid) {

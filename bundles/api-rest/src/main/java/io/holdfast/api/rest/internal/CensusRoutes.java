@@ -24,7 +24,8 @@ final class CensusRoutes {
     private CensusRoutes() {}
 
     static Census census(Cluster cluster) {
-        return cluster.census().orElseThrow(() -> new ClusterException.NotReady("nobody counts copies now", Duration.ofSeconds(1)));
+        return cluster.census().orElseThrow(() -> new ClusterException.NotReady(
+                "the copies cannot be counted now: the cluster is starting or stopping", Duration.ofSeconds(1)));
     }
 
     static void lost(Exchange x, Cluster cluster) {

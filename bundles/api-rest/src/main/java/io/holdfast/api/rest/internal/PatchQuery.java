@@ -54,7 +54,7 @@ record PatchQuery(PinPatch patch, List<PeerId> peers) {
                 throw new ClusterException.Invalid("parameter " + name + ": found nothing, expected a value");
             }
             if (name.startsWith("replication") && q.integer(name) == 0) {
-                throw new ClusterException.Invalid("parameter " + name + ": found " + value + ", expected -1 or a factor from 1 on");
+                throw new ClusterException.Invalid("parameter " + name + ": found " + value + ", expected -1 or a factor of at least 1");
             }
         });
     }

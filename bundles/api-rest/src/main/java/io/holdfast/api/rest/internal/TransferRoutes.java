@@ -37,7 +37,7 @@ final class TransferRoutes {
     private ContentTransfers transfers() {
         ContentTransfers present = service.get();
         if (present == null) {
-            throw new ClusterException.NotReady("the bundle io.holdfast.transfer does not run", Duration.ofSeconds(1));
+            throw new ClusterException.NotReady("the bundle io.holdfast.transfer is not active", Duration.ofSeconds(1));
         }
         return present;
     }

@@ -147,7 +147,7 @@ public final class ClaimUpkeep {
             try {
                 worker.execute(() -> lookNow(leads));
             } catch (RejectedExecutionException e) {
-                LOG.debug("no upkeep of claims: the core stops");
+                LOG.debug("skipped the upkeep of claims: the core is stopping");
             }
         }
     }

@@ -102,7 +102,7 @@ public final class TrashBin implements TrashService {
         return log.isTaken().thenAccept(isTaken -> {
             checkWritable.run();
             if (!isTaken) {
-                throw new ClusterException.Refused("cannot restore pins: the consensus or a member does not keep claims");
+                throw new ClusterException.Refused("cannot restore pins: the consensus or a member does not support claims");
             }
         });
     }

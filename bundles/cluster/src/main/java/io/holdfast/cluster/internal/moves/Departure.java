@@ -116,7 +116,7 @@ final class Departure {
             isHandedOver = isDone;
         }
         if (isDone && hasChanged) {
-            LOG.info("other members have confirmed all that this peer holds, so it may leave");
+            LOG.info("other members have confirmed their copies of all pins on this peer, so it may leave");
         }
         // the leader of an older version may not remove anybody
         return (hasChanged ? monitor.call(Monitor::publish) : CompletableFuture.<Void>completedFuture(null))

@@ -316,6 +316,7 @@ public final class PlacementService implements Placement, Informer, PinsetListen
     @Override
     public Feed<Pin> shortOfCopies() {
         Census copies = census;
-        return copies != null ? copies.shortPins() : Feeds.failed(new ClusterException.NotReady("nobody counts copies now", RETRY_AFTER));
+        return copies != null ? copies.shortPins() : Feeds.failed(
+                new ClusterException.NotReady("the copies cannot be counted now: the cluster is starting or stopping", RETRY_AFTER));
     }
 }

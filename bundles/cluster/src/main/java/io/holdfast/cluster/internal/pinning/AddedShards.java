@@ -151,7 +151,7 @@ final class AddedShards implements ShardPins {
 
     private CompletionStage<Pin> stillPinned(Cid part) {
         return pinning.find(part).thenApply(found -> found.orElseThrow(() -> new ClusterException.Refused(
-                "shard " + part + " is not pinned any more: an add may take " + LONGEST.toDays() + " days")));
+                "shard " + part + " is no longer pinned: an add may take at most " + LONGEST.toDays() + " days")));
     }
 
     private CompletionStage<Void> keep(Cid shard) {

@@ -101,7 +101,7 @@ public final class PinPatcher {
         refuse(!preferred.isEmpty(), "found peers for sharded content, expected a rule in the metadata " + PlaceRule.KEY);
         return log.isSupported().thenCompose(isSupported -> {
             refuse(!isSupported && (moves || patch.expireAt() != null),
-                    "cannot change the shards of " + wanted.cid() + ": the consensus, the State or a member does not keep claims");
+                    "cannot change the shards of " + wanted.cid() + ": the consensus, the State or a member does not support claims");
             // fails if no shard could be placed like this
             return moves ? allocations.place(wanted, null) : CompletableFuture.completedFuture(wanted);
         }).thenCompose(v -> commit(wanted, patch, null)).thenCompose(pin -> pinning.upkeep().settleParts().thenApply(v -> pin));

@@ -113,7 +113,7 @@ final class Forwarding implements Route, Receiver {
             case RequestCommand.KIND -> unlessAllKnow(REQUESTS, "does not know pin requests");
             // the proposer has decided about the members that this peer has not heard from
             case ClaimCommand.KIND -> allKnow(CLAIMS, CLAIMS) ? Optional.empty()
-                    : Optional.of(new ClusterException.NotReady("a member does not keep claims", RETRY_AFTER));
+                    : Optional.of(new ClusterException.NotReady("a member does not support claims", RETRY_AFTER));
             default -> Optional.empty();
         };
     }

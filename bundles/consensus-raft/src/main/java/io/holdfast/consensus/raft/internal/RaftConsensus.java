@@ -185,7 +185,7 @@ public final class RaftConsensus implements Consensus, MetricSource {
     @Override
     public CompletionStage<Void> claim(ClaimChange change) {
         return begin(p -> p.supportsClaims() ? p.claim(change)
-                : CompletableFuture.failedFuture(new ClusterException.NotReady("not every member keeps claims", RETRY_AFTER)));
+                : CompletableFuture.failedFuture(new ClusterException.NotReady("not every member supports claims", RETRY_AFTER)));
     }
 
     /** @param change null = none */

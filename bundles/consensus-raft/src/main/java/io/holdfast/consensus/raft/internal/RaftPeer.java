@@ -195,7 +195,7 @@ final class RaftPeer {
             route.announce(claims.isSupported());
             route.greet();
         } catch (ClusterException e) {
-            LOG.debug("the next State that serves tells whether it keeps claims: {}", e.getMessage());
+            LOG.debug("cannot tell whether the State supports claims; the next State will be checked: {}", e.getMessage());
         }
     }
 
@@ -459,7 +459,7 @@ final class RaftPeer {
         try {
             handler.close();
         } catch (Exception e) {
-            LOG.warn("{} could not be taken back: {}", protocol, e.toString());
+            LOG.warn("could not unregister {}: {}", protocol, e.toString());
         }
     }
 

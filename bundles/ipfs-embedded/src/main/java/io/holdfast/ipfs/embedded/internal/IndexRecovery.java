@@ -121,7 +121,7 @@ final class IndexRecovery {
             LOG.warn("the last block file is missing or too short: expected {} bytes in file {}", (int) from, first);
         }
         if (found > 0) {
-            LOG.info("indexed {} blocks again that were written before the last stop", found);
+            LOG.info("reindexed {} blocks that were written before the last stop", found);
         }
         if (segments.tail() != from) {
             batch.put(Keys.CHECKPOINT, ByteBuffer.allocate(Long.BYTES).putLong(segments.tail()).array());

@@ -97,7 +97,8 @@ final class PinMarker implements AutoCloseable {
             }
         } catch (MalformedBlockException e) {
             if (++warnings <= MAX_WARNINGS) {
-                LOG.warn("pinned block {} cannot be walked, what lies below it may go: {}", BlockRules.quote(step.cid()), e.getMessage());
+                LOG.warn("pinned block {} cannot be walked, so the blocks below it may be removed: {}", BlockRules.quote(step.cid()),
+                        e.getMessage());
             }
         }
     }

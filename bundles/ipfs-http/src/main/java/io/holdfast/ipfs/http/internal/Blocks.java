@@ -46,8 +46,8 @@ final class Blocks {
         Multihash hash = cid.multihash();
         // kubo knows a version 0 CID by the older option alone. A pin that waits for this block takes it only by the CID that it looks for
         String kind = cid.version() == 0 ? "format=v0" : "cid-codec=" + name(CODECS.get(cid.codec()), "codec", cid.codec(), cid);
-        String path = "block/put?allow-big-block=true&" + kind + "&mhlen=" + hash.digest()
-                .length + "&mhtype=" + name(Multihash.nameOf(hash.code()), "hash function", hash.code(), cid) + "&pin=" + pins;
+        String path = "block/put?allow-big-block=true&" + kind + "&mhlen=" + hash.digest().length
+                + "&mhtype=" + name(Multihash.nameOf(hash.code()), "hash function", hash.code(), cid) + "&pin=" + pins;
         return upload(path, List.of(data.duplicate()), limit);
     }
 

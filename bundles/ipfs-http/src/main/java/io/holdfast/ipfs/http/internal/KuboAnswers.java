@@ -75,7 +75,7 @@ final class KuboAnswers {
     /** Of {@code pin/rm}: fails unless the daemon names the pin that it has removed. */
     static @Nullable Void unpinned(byte[] body) throws IOException {
         if (Json.list(Lines.object("pin/rm", body, 0, body.length), "Pins").isEmpty()) {
-            throw new IOException("it names no removed pin");
+            throw new IOException("the answer names no removed pin");
         }
         return null;
     }

@@ -94,7 +94,7 @@ public final class HandOver {
             return policy.isLeaving() ? "its pins are moving to other peers" : "";
         }
         if (!current.isDone) {
-            return "it is listing its copies, and has passed " + current.visited + " pins";
+            return "it is listing its copies, and has visited " + current.visited + " pins";
         }
         long waiting = context.store().kept().essential();
         return waiting == 0 ? "" : waiting + " of its copies are not confirmed on other peers. holdfast:kept says why";

@@ -66,7 +66,7 @@ public final class ReleaseAttempts {
             if (policy.awaitsCommit(attempt.kept)) {
                 return completedFuture(false);
             }
-            LOG.warn("giving up {} on an operator's order. It was kept because {}", cid, attempt.kept.detail());
+            LOG.warn("releasing {} at an operator's request. It was kept because {}", cid, attempt.kept.detail());
             return attempt.follow(peer.isAllocated(peer.pin(cid)) ? new ReleaseDecision.Needed() : new ReleaseDecision.Release());
         });
     }

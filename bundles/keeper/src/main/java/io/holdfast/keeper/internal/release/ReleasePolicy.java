@@ -154,8 +154,8 @@ public final class ReleasePolicy {
                 return bySuccessor(successor);
             }
             if (seen.size() == MAX_REPLACEMENTS) {
-                return new ReleaseDecision.Wait(KeepReason.REPLACED, "it was replaced more than " + MAX_REPLACEMENTS + " times in a row",
-                        0);
+                return new ReleaseDecision.Wait(KeepReason.REPLACED,
+                        "it was replaced more than " + MAX_REPLACEMENTS + " times in a row", 0);
             }
             RemovedPin replaced = removed(next);
             next = replaced == null ? null : replaced.replacedBy();

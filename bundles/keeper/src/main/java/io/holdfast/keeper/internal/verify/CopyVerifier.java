@@ -103,8 +103,8 @@ public final class CopyVerifier {
     private CompletableFuture<Verification> check(IpfsConnector daemon, Pin pin, ReadPace pace) {
         CidActivity.Watch watch = activity.watch(pin.cid(), CidActivity.Purpose.CHECK);
         long begun = loop.now();
-        CompletableFuture<Verification> checked = CancellableSteps.run(steps -> steps.step(() -> daemon.verify(pin, pace))
-                .thenApplyAsync(result -> {
+        CompletableFuture<Verification> checked =
+                CancellableSteps.run(steps -> steps.step(() -> daemon.verify(pin, pace)).thenApplyAsync(result -> {
             bytesRead.add(result.bytes());
             if (!watch.isValid() && (result.isWhole() || store.damaged().get(pin.cid()) == null)) {
                 throw new ClusterException.NotReady("the copy of " + pin.cid() + " changed during its verification", RETRY_AFTER);

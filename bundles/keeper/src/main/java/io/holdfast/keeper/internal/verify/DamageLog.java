@@ -83,7 +83,7 @@ public final class DamageLog {
     public CompletionStage<Void> tellTracker(Cid cid) {
         return context.peer().tracker().call(tracker -> tracker.sync(cid).thenCompose(info -> tracker.recover(cid))).handle((info, e) -> {
             if (e != null) {
-                LOG.debug("the tracker has not taken up {}: {}", cid, e.toString());
+                LOG.debug("the tracker could not recover {}: {}", cid, e.toString());
             }
             return null;
         });

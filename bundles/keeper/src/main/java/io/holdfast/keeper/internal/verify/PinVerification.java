@@ -43,7 +43,7 @@ public final class PinVerification {
     private CompletionStage<CopyRecord> verifyParts(Pin root) {
         ShardSet set = ShardSet.of(root).filter(parts -> context.peer().state().get(parts::isLinked)).orElse(null);
         if (set == null) {
-            throw new ClusterException.Refused("the shards of " + root.cid() + " are not indexed, because an older version has added it:"
+            throw new ClusterException.Refused("the shards of " + root.cid() + " are not indexed, because an older version added it:"
                     + " verify them by their own CIDs, or verify all pins");
         }
         AtomicReference<CopyRecord> sum = new AtomicReference<>(CopyRecord.unknown(root.cid()));

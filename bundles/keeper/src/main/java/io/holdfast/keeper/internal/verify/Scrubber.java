@@ -103,7 +103,7 @@ public final class Scrubber {
         if (page.isEmpty()) {
             save(begun.end(loop.now()));
             if (begun.visited() > 0) {
-                LOG.info("the scrub has passed {} pins and read {} bytes; it found {} damaged copies", begun.visited(), begun.bytes(),
+                LOG.info("the scrub has visited {} pins and read {} bytes; it found {} damaged copies", begun.visited(), begun.bytes(),
                         begun.damaged());
             }
             return;

@@ -111,7 +111,8 @@ public final class BackgroundTransfer implements TransferListener {
         status = new Transfer(last.name(), Phase.WAITING, last.visited(), last.total(), last.copied(), last.bytes(), last.failed(),
                 problem);
         if (!isStopped && !problem.equals(loggedProblem)) {
-            LOG.warn("{}: {}. The node retries. To give up, type: holdfast exec 'transfers end {}'", subject, problem, last.name());
+            LOG.warn("{}: {}. The node retries. To end the transfer, type: holdfast exec 'transfers end {}'", subject, problem,
+                    last.name());
         }
         loggedProblem = problem;
     }

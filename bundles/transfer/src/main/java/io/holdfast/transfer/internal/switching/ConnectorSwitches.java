@@ -103,7 +103,7 @@ public final class ConnectorSwitches implements AutoCloseable {
             refusal = String.valueOf(e.getMessage());
             LOG.error("content does not follow a switch of IPFS connectors: {}", refusal);
         } catch (RuntimeException e) {
-            LOG.debug("the IPFS connector is looked at again later: {}", e.toString());
+            LOG.debug("cannot check the IPFS connector now, and will retry: {}", e.toString());
         }
     }
 

@@ -36,7 +36,7 @@ final class SwitchJournal {
         } catch (SwitchRecord.NewerFormatException e) {
             throw e;
         } catch (IOException e) {
-            LOG.warn("the node has forgotten which IPFS connector served last: {}", e.getMessage());
+            LOG.warn("cannot tell which IPFS connector served last: {}", e.getMessage());
         }
         boolean hadEmbedded = !serving.equals(EMBEDDED) && Files.isDirectory(data.resolve("blocks").resolve("segments"));
         List<Old> olds = hadEmbedded ? List.of(Old.of(EMBEDDED, SwitchRecord.UNKNOWN)) : List.of();

@@ -76,7 +76,7 @@ public final class DigestExchange implements ProtocolHandler {
 
     private static DigestReport failed(PeerId member, Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        LOG.debug("{} gave no digest: {}", member, String.valueOf(cause));
+        LOG.debug("{} sent no digest: {}", member, String.valueOf(cause));
         boolean isOlder = cause instanceof HostException e && e.reason() == HostException.Reason.NOT_SUPPORTED;
         return DigestReport.of(isOlder ? DigestReport.Status.OLDER_VERSION : DigestReport.Status.NO_ANSWER);
     }

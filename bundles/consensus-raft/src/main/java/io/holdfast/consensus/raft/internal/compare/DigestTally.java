@@ -72,14 +72,15 @@ final class DigestTally {
         }
         List<String> parts = new ArrayList<>();
         parts.add("members with this peer's pinset: " + (1 + same.size()) + " of " + (1 + others.size()));
-        different.forEach(peer -> parts.add(peer + " has another one"));
+        different.forEach(peer -> parts.add(peer + " has a different pinset"));
         unknown.forEach(peer -> parts.add(peer + " " + whyUnknown(report(peer))));
         return String.join("; ", parts);
     }
 
     private static String whyUnknown(DigestReport report) {
         return switch (report.status()) {
-            case KEPT, RECOMPUTED -> report.samples().isEmpty() ? "has not computed its digest yet" : "is at other log entries";
+            case KEPT, RECOMPUTED -> report.samples().isEmpty() ? "has not computed its digest yet"
+                    : "has no digest for a common log entry";
             case NO_DIGEST -> "has a State that keeps no digest";
             case OLDER_VERSION -> "runs an older version, which cannot compare";
             case NOT_CONNECTED -> "is not connected";

@@ -130,12 +130,12 @@ public final class PinsetComparer {
         if (!member.others().contains(source)) {
             done.completeExceptionally(new ClusterException.Refused("found " + source + ", expected another member: " + member.others()));
         } else if (suspended || !member.isCaughtUp()) {
-            done.completeExceptionally(notReady(suspended ? "this peer is fetching the pinset already" : "there is no leader"));
+            done.completeExceptionally(notReady(suspended ? "this peer is already fetching the pinset" : "there is no leader"));
         } else {
             demand = done;
             deadline = nanoTime.getAsLong() + patience;
             pause = Duration.ZERO;
-            suspend("this peer fetches the pinset again", List.of(source));
+            suspend("this peer is fetching the pinset again", List.of(source));
         }
     }
 
@@ -203,7 +203,7 @@ public final class PinsetComparer {
     private void conclude(Outcome outcome) {
         round = null;
         if (outcome.result() == Result.DIFFERS) {
-            suspend("this peer's pinset differs from the majority's, which it fetches now", outcome.majority());
+            suspend("this peer's pinset differs, so it is fetching the majority's", outcome.majority());
         } else {
             updateFormerPins();
             due = nanoTime.getAsLong() + (outcome.result() == Result.NO_MAJORITY ? ALARM_INTERVAL : INTERVAL).toNanos();

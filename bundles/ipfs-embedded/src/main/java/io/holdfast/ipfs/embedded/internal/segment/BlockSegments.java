@@ -66,7 +66,7 @@ public final class BlockSegments implements Closeable {
                 ids.add(Integer.parseInt(path.getFileName().toString().substring(0, 8)));
             }
         } catch (NumberFormatException e) {
-            throw new IOException(folder + " holds a file that is not ours: " + e.getMessage(), e);
+            throw new IOException(folder + " holds a file with an unexpected name: " + e.getMessage(), e);
         }
         return ids;
     }

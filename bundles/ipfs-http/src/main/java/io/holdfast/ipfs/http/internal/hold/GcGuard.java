@@ -78,8 +78,8 @@ public final class GcGuard {
 
     /** Takes over the protection of the upload that ended with this block, or else the shared one, or a new one. The caller closes it. */
     public synchronized GcProtection claim(Cid root) {
-        GcProtection found = protections.stream().filter(p -> p.awaits(root)).findFirst().orElseGet(() -> shared == null ? begin()
-                : shared);
+        GcProtection found = protections.stream().filter(p -> p.awaits(root)).findFirst()
+                .orElseGet(() -> shared == null ? begin() : shared);
         if (found.equals(shared)) {
             shared = null;
         }

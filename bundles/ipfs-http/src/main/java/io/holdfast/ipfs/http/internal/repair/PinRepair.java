@@ -59,7 +59,7 @@ public final class PinRepair {
             return CompletableFuture.completedFuture(null);
         }, this::heal)).thenCompose(report -> replacePostponed(report.problem())).thenAccept(problem -> {
             if (!problem.isEmpty()) {
-                throw new ClusterException.NotFound(problem + ", and neither a member nor kubo's network gives a good copy");
+                throw new ClusterException.NotFound(problem + ", and neither a member nor kubo's network has a good copy");
             }
         });
     }
