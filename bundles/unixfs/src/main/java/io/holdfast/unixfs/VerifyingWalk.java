@@ -34,7 +34,7 @@ final class VerifyingWalk {
     /** The handlers of finished stages. */
     private final Queue<Runnable> ready = new ConcurrentLinkedQueue<>();
     private final Set<CompletableFuture<?>> reads = ConcurrentHashMap.newKeySet();
-    /** The reasons to continue since the walk last stood still. */
+    /** The wake-ups since the walk last had to wait. */
     private final AtomicInteger signals = new AtomicInteger();
     private int underWay;
     private long blocks;

@@ -23,7 +23,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Changes single options of a pin, and lists and restores removed pins. */
+/** Changes individual options of a pin, and lists and restores removed pins. */
 @Component(service = ClaimCommands.class, property = {"osgi.command.scope=holdfast", "osgi.command.function=change",
         "osgi.command.function=trash"})
 @NullMarked

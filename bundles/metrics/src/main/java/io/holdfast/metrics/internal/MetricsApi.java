@@ -112,7 +112,7 @@ public final class MetricsApi implements Api {
         return refresh().thenCompose(done -> Answer.send(response, HttpServletResponse.SC_OK, TextSink.CONTENT_TYPE, collect()));
     }
 
-    /** A source that fails or is late tells its previous figures. */
+    /** A source that fails or is late reports its previous figures. */
     private CompletableFuture<?> refresh() {
         return CompletableFuture.allOf(sources.stream()
                 .map(source -> CompletableFuture.completedFuture(source).thenCompose(each -> each.refresh().thenApply(done -> true)))

@@ -36,7 +36,7 @@ final class KeptDigest {
         return Optional.ofNullable(known);
     }
 
-    /** Begins anew with the contents of a store. */
+    /** Starts again from the contents of a store. */
     void load(byte @Nullable [] record, Standing standing) {
         generation++;
         sum = PinsetDigest.EMPTY.at(standing.position());

@@ -40,7 +40,7 @@ public final class OverviewApi implements Api {
     static final String ROOT = "/overview";
     private static final int DEFAULT_LIMIT = 50;
     private static final int MAX_LIMIT = 1000;
-    /** Each member lists so many. */
+    /** The maximum number of copies that each member lists. */
     private static final int MAX_COPIES = 50;
 
     final Router router = new Router();

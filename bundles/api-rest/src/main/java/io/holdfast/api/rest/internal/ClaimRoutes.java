@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/** The routes that change single options of a pin, and that list and restore removed pins. IPFS Cluster has none of them. */
+/** The routes that change individual options of a pin, and that list and restore removed pins. IPFS Cluster has none of them. */
 @NullMarked
 final class ClaimRoutes {
     private static final String TRASH = "/trash";

@@ -10,7 +10,7 @@ import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the answers of the members' keepers. Each names its {@code peer}; that of a member which has failed has only an {@code error}. */
+/** Writes the answers of the members' keepers. Each names its {@code peer}. If the member has failed, it has only an {@code error}. */
 @NullMarked
 final class CopyJson {
 

@@ -27,7 +27,7 @@ final class PinsetHealth {
         }, last);
     }
 
-    /** What is wrong without keeping this peer from being ready. */
+    /** Problems that do not affect this peer's readiness. */
     static List<String> warnings(Optional<PinsetComparison> last) {
         return last.filter(c -> c.result() == PinsetComparison.Result.NO_MAJORITY)
                 .map(c -> "the members' pinsets differ, and none has a majority: " + c.detail()).stream().toList();

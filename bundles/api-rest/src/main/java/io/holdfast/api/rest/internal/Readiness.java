@@ -14,7 +14,7 @@ final class Readiness {
     private Readiness() {
     }
 
-    /** 200 when nothing is in the way, else 503 with what is. A ready peer lists its warnings, if it has any. */
+    /** Answers 200 if the peer is ready, or else 503 with the reasons. A ready peer lists its warnings, if it has any. */
     static void answer(Exchange x, List<String> obstacles, List<String> warnings) {
         if (obstacles.isEmpty()) {
             x.json(HttpServletResponse.SC_OK, warnings.isEmpty() ? "{\"ready\":true}\n"

@@ -48,19 +48,19 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 
-/** The one count of real copies. It asks nobody unless a client or a scrape asks. */
+/** Counts the real copies. It calls the members only when a client or a scrape asks. */
 @NullMarked
 @Component(service = {Census.class, CensusService.class, RpcEndpoint.class, MetricSource.class}, immediate = true)
 public final class CensusService implements Census, RpcEndpoint, MetricSource {
     private static final Duration WAIT = Duration.ofMillis(600);
     private static final int REST_FOR_CLIENTS = 3;
-    /** Prometheus scrapes every member for ever, so it may take only a twentieth of a core. */
+    /** Prometheus scrapes every member constantly, so its counts may use only a twentieth of a core. */
     private static final int REST_FOR_METRICS = 20;
     /** A plug-in that serves metrics may not know {@link #refresh}. Its scrapes then start a count this often. */
     private static final Duration METRICS_INTERVAL = Duration.ofSeconds(10);
     /** Older figures are left out: a wrong 0 is worse than a gap. */
     private static final Duration METRICS_LIFETIME = Duration.ofMinutes(15);
-    /** A page ends after so many pins were examined, even if it is not full. */
+    /** A page ends after this many pins were examined, even if it is not full. */
     private static final int MAX_EXAMINED = 200_000;
 
     private final PeerId self;

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** One pass over the pinset that adds up the copies. Its memory does not depend on the number of pins. Read it only after the pass. */
 @NullMarked
 final class CopyTally {
-    /** The roots of further shards without a copy are not remembered. */
+    /** The maximum number of shards without a copy whose roots are remembered. */
     private static final int MAX_SHARDS = 10_000;
     private static final Set<CopyStatus> LISTED = EnumSet.of(CopyStatus.DAMAGED, CopyStatus.FAILED, CopyStatus.FULL, CopyStatus.PINNING);
 
@@ -141,7 +141,7 @@ final class CopyTally {
         return totalsByPeer.computeIfAbsent(peer, key -> new PeerTotals());
     }
 
-    /** How many pins this pass took to be pinned on the member. */
+    /** The number of pins that this pass counted as pinned on the member. */
     long pinnedOn(PeerId peer) {
         PeerTotals totals = totalsByPeer.get(peer);
         return totals == null ? 0 : totals.pinned;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class DaemonProbe {
     private static final long ANSWER_MILLIS = 3000;
-    /** Callers share a call that hangs for so long. */
+    /** Callers share a hanging call for this long. */
     private static final long SHARED_SECONDS = 30;
     /** Kubo can take long to measure its repository, so a late result serves the next question. */
     private static final long ROOM_MILLIS = 300;

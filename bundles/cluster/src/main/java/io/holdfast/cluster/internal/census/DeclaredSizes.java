@@ -23,7 +23,7 @@ final class DeclaredSizes {
     /** Takes CIDs, and replies with the sizes that it knows. */
     static final RpcMethod.Unary<List<String>, Map<String, Long>> SIZES =
             new RpcMethod.Unary<>("Census", "Sizes", RpcMethod.Access.TRUSTED, Msgpack.TEXT_LIST, Msgpack.NUMBERS);
-    /** One call reads no more root blocks. */
+    /** The maximum number of root blocks that one call reads. */
     static final int MAX_CIDS = 100;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 /** Adds names, size and last verification to the copies of pins. Blocks; for one thread. */
 @NullMarked
 final class PinReporter {
-    /** The keeper takes no more CIDs in one call. */
+    /** The maximum number of CIDs that the keeper takes in one call. */
     static final int MAX_PINS = 1000;
-    /** The roots of one batch get no size if they have more shards together. */
+    /** The roots of one batch get no size if they have more than this many shards together. */
     private static final int MAX_SHARDS = 20_000;
     private static final int MAX_REQUESTS = 10;
 
@@ -46,7 +46,7 @@ final class PinReporter {
             return a.verifiedAt == null || (b.verifiedAt != null && b.verifiedAt.isAfter(a.verifiedAt)) ? b : a;
         }
 
-        /** The whole is as fresh as its oldest part. */
+        /** A root's last verification is the oldest among its parts. */
         Measure plus(Measure part) {
             Instant oldest = verifiedAt == null || part.verifiedAt == null ? null : Collections.min(List.of(verifiedAt, part.verifiedAt));
             return size < 0 || part.size < 0 ? UNKNOWN : new Measure(size + part.size, oldest);

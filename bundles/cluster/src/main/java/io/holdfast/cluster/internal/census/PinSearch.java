@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the pins that match a query, ordered by CID. Blocks; one thread reads at a time, and any thread may close it. */
 @NullMarked
 final class PinSearch implements AutoCloseable {
-    /** A batch ends when its pins take so much heap. */
+    /** A batch ends when its pins take this much heap. */
     private static final long MAX_BYTES = 2 << 20;
 
     private final Survey survey;
@@ -51,7 +51,7 @@ final class PinSearch implements AutoCloseable {
         judge = new CopyJudge(survey.members(), evidence);
     }
 
-    /** The next matches, at most so many. Empty at the end, and once this search has examined {@code maxExamined} pins. */
+    /** The next matches, up to the limit. Empty at the end, and once this search has examined {@code maxExamined} pins. */
     List<PinCopies> next(int max, long maxExamined) {
         long bytes = 0;
         while (found.size() <= max && bytes < MAX_BYTES && !hasEnded && examined < maxExamined) {

@@ -23,11 +23,11 @@ import org.jspecify.annotations.NullMarked;
 /** Gives sharded roots the copies of their worst shard. It judges the shards of many roots in one batch. Blocks; for one thread. */
 @NullMarked
 final class RootJudge {
-    /** Callers hand over at most so many roots at a time. */
+    /** Callers hand over at most this many roots at a time. */
     static final int MAX_ROOTS = 1000;
     /** Each batch reads the members' lists once. */
     private static final int BATCH = 16_384;
-    /** Up to so many shards, a question for each is cheaper than lists that may be long. */
+    /** Up to this many shards, a question for each is cheaper than lists that may be long. */
     private static final int MAX_ASKED = 32;
 
     private static final Comparator<PinCopies> WORST_FIRST = Comparator.comparing(PinCopies::safety)

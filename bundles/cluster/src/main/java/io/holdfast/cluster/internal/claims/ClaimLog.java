@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
-/** Commits changes as claims if the consensus keeps them, and as plain pins and unpins otherwise. Thread-safe. */
+/** Commits changes as claims if the consensus supports them, and as plain pins and unpins otherwise. Thread-safe. */
 @NullMarked
 public final class ClaimLog {
     private final Part<Consensus> consensus;

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Does the work that changes of claims leave behind: shard tasks, own claims that expire under a request, and old entries of the trash.
  *
- * <p>A peer that changes a root works off the tasks at once. The leader also looks each second, so it finishes what a crash has left.
+ * <p>A peer that changes a root runs the tasks at once. The leader also checks each second, and finishes the tasks that a crash has left.
  * Thread-safe; the work runs on one thread of its own.
  */
 @NullMarked
@@ -80,13 +80,13 @@ public final class ClaimUpkeep {
         return shardedWrites.get();
     }
 
-    /** The pinset is another one. */
+    /** Notes that the pinset was replaced. */
     public void replaced() {
         survey.forget();
         shardedWrites.incrementAndGet();
     }
 
-    /** Lets the parts follow the changes of their roots so far. Does not fail, because the leader finishes the work if this peer cannot. */
+    /** Applies the roots' changes so far to their parts. Does not fail, because the leader finishes the work if this peer cannot. */
     public CompletionStage<Void> settleParts() {
         return run(false).<Void>handle((v, e) -> null).completeOnTimeout(null, CLIENT_WAIT.toMillis(), TimeUnit.MILLISECONDS);
     }

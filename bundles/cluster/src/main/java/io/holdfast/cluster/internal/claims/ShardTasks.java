@@ -29,7 +29,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Works off the open {@link ShardTask}s: parts follow a root that is pinned, and are released from one that has gone.
+ * Runs the open {@link ShardTask}s: parts follow a root that is pinned, and are released from one that has gone.
  *
  * <p>IPFS Cluster gives equal shards equal CIDs, so roots may share them. Such a shard is released only while the parts of every pinned
  * root are known. Each step is safe to repeat, also by several peers at once. Blocks; one thread at a time.
@@ -128,7 +128,7 @@ final class ShardTasks {
         return log.readNow(state -> set.isLinked(state) || !set.isUsedBy(state.get(set.root()).orElse(null)));
     }
 
-    /** @return whether the trash has told all parts */
+    /** @return whether the trash listed all parts */
     private boolean linkFromTrash(ShardSet set) {
         forEachPage((state, last) -> set.removedParts(state, last, PAGE), (List<Cid> parts) -> {
             linker.link(set, parts);

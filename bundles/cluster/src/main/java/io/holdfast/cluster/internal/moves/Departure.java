@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This peer's way out of the cluster. It tells the members that it is {@link PeerView#HANDING_OVER} until others have confirmed all that
+ * Takes this peer out of the cluster. It tells the members that it is {@link PeerView#HANDING_OVER} until others have confirmed all that
  * it holds. Only then does it say {@link PeerView#LEAVING}, upon which a leader of any version removes it. One thread steps; any may ask.
  */
 @NullMarked

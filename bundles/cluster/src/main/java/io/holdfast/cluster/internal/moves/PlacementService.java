@@ -198,7 +198,7 @@ public final class PlacementService implements Placement, Informer, PinsetListen
 
     @Override
     public CompletionStage<Void> leave(PeerId peer) {
-        // a peer that lags or has just joined does not know all members yet, and must not take the other one for a stranger
+        // a peer that lags or has just joined does not know all members yet, and must not treat the other one as a non-member
         return allocations.members().get(peer) != null && allocations.members().all().size() > 1 ? leaveNow(peer)
                 : consensus.call(Consensus::waitForSync).thenCompose(synced -> leaveNow(peer));
     }
@@ -231,7 +231,7 @@ public final class PlacementService implements Placement, Informer, PinsetListen
         return consensus.call(c -> c.rmPeer(peer));
     }
 
-    /** Completes when it is no member any more; fails if the removal is cancelled, or if this part stops before. */
+    /** Completes when it is no longer a member. Fails if the removal is cancelled, or if this part stops first. */
     private CompletionStage<Void> gone(PeerId peer) {
         CompletableFuture<Void> gone = new CompletableFuture<>();
         leaving.add(gone);

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class Replicator {
     private static final int PAGE = 5_000;
     private static final int MAX_QUEUED = 2 * PAGE;
-    /** A peer's tags may change, which no other sign shows. */
+    /** A peer's tags may change without any other sign. */
     private static final long RESCAN = Duration.ofMinutes(10).toNanos();
 
     private final PinPages pins;

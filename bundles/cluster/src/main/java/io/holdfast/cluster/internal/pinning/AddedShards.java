@@ -113,7 +113,7 @@ final class AddedShards implements ShardPins {
         });
     }
 
-    /** All parts stay marked and limited in time until one change pins the root. A crash before that leaves nothing for good. */
+    /** All parts stay marked and limited in time until one change pins the root. After an earlier crash, they all expire. */
     private CompletionStage<Void> completeWithClaims(Pin root, List<NodeWithMeta> index) {
         ShardSet set = ShardSet.of(root).orElseThrow();
         PinOptions limited = uploads.marked(options.withExpireAt(clock.instant().plus(LONGEST)));

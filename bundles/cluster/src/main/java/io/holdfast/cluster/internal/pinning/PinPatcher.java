@@ -26,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes single options of a pin. Each member merges the patch into the pin that it has then, so a concurrent change of another option
+ * Changes individual options of a pin. Each member merges the patch into the pin that it has then, so a concurrent change of another option
  * survives. Without claims the whole pin is written instead, and the later write wins.
  */
 @NullMarked

@@ -113,7 +113,7 @@ public final class Allocations {
         return pin.withAllocations(to);
     }
 
-    /** The copies of those of these peers that are there. */
+    /** Asks the reachable ones among these peers for their copies. */
     private CompletionStage<Map<PeerId, Presence>> ask(List<PeerId> peers, Cid cid, Members members) {
         Map<PeerId, Presence> found = new ConcurrentHashMap<>();
         return CompletableFuture.allOf(peers.stream().map(members::get).filter(view -> view != null && !view.isAway())

@@ -40,7 +40,7 @@ public final class Placer {
         this.regions = new Regions(members, allocator == null ? List.of() : allocator.metrics());
     }
 
-    /** The peers that could take a pin, those that its request names apart, and why the rest cannot. */
+    /** The peers that could take a pin, and why the rest cannot. Those that its request names are listed separately. */
     private record Choice(List<PeerId> asked, List<PeerId> others, Map<PeerView, String> leftOut) {
         List<PeerId> order() {
             return Stream.concat(asked.stream(), others.stream()).toList();

@@ -23,7 +23,7 @@ final class ClaimSupport {
         return isSupported;
     }
 
-    /** Whether the log has had a change of claims. All members knew claims then, so one that is away now knows them too. */
+    /** Whether the log has had a change of claims. All members supported claims then, so an absent one does too. */
     boolean isEnabled() {
         return isEnabled;
     }

@@ -29,7 +29,7 @@ record DigestSampler(State state, Applied applied, DigestSamples samples) {
         sample(applied.position());
     }
 
-    /** A State that was reopened, or that failed within a batch, stands elsewhere. */
+    /** A State that was reopened, or that failed within a batch, is at a different position. */
     private void sample(long position) {
         try {
             state.digest().filter(digest -> digest.position() == position).ifPresent(samples::add);

@@ -123,7 +123,7 @@ final class Forwarding implements Route, Receiver {
                 : Optional.of(new ClusterException.NotReady("a member is of an older version, and " + otherwise, RETRY_AFTER));
     }
 
-    /** Whether every other member keeps claims. @param assumed the answer for a member that has not told this peer */
+    /** Whether every other member supports claims. @param assumed the answer for a member that has not told this peer */
     boolean othersSupportClaims(boolean assumed) {
         return allKnow(CLAIMS, assumed ? CLAIMS : 0);
     }

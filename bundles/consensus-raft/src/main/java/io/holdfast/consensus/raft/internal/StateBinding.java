@@ -10,8 +10,8 @@ import java.util.HexFormat;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Records which State a raft log belongs to: the file {@value #FILE} holds the log's incarnation and the State's history. A comparison
- * cannot tell a lone peer, or one of two, that it was given another folder {@code state}. This can.
+ * Records which State a raft log belongs to: the file {@value #FILE} holds the log's incarnation and the State's history. This detects a
+ * wrong folder {@code state} even on a lone peer or one of two, where a comparison cannot.
  */
 @NullMarked
 final class StateBinding {

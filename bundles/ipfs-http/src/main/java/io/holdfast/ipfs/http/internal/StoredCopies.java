@@ -24,7 +24,9 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
-/** The connector's calls that vouch for bytes: checked reads, healing writes, and the verification and repair of pins. Thread-safe. */
+/**
+ * The connector's calls that guarantee correct bytes: checked reads, healing writes, and the verification and repair of pins. Thread-safe.
+ */
 @NullMarked
 final class StoredCopies implements AutoCloseable {
     private static final int READS_PER_WALK = 4;

@@ -36,7 +36,7 @@ public final class CidActivity {
 
     /** What a watch is for. */
     public enum Purpose {
-        /** A decision to give the copy up. */
+        /** A decision to release the copy. */
         RELEASE,
         /** Evidence that the copy is there. */
         CHECK
@@ -92,7 +92,7 @@ public final class CidActivity {
     }
 
     /**
-     * Somebody relies on the copy from now on, so no release that has not reached the daemon may go on.
+     * Stops each release that has not reached the daemon, because somebody relies on the copy from now on.
      *
      * @return completes, never with a failure, when the running unpin has ended; null if none is running
      */

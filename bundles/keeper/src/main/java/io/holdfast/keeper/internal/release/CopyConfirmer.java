@@ -19,8 +19,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Confirms this peer's copies to peers that want to give up theirs. A confirmation voids the proofs that this peer has collected for the
- * same CID, so two peers never release against each other. For the keeper's loop only.
+ * Confirms this peer's copies to peers that want to release theirs. A confirmation voids the proofs that this peer has collected for the
+ * same CID, so two peers never both release by relying on each other. For the keeper's loop only.
  */
 @NullMarked
 public final class CopyConfirmer {

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Gives up kept copies on an operator's order. Each method completes with their number. For the keeper's loop only. */
+/** Releases kept copies at an operator's request. Each method completes with their number. For the keeper's loop only. */
 @NullMarked
 public final class ForcedReleases {
 

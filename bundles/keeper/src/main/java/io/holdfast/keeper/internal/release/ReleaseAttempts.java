@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tries to end the keeping of one copy: asks the policy, collects the proofs that it demands, and unpins. Each method completes with
+ * Tries to release one kept copy: asks the policy, collects the proofs that it demands, and unpins. Each method completes with
  * whether the copy is no longer kept. For the keeper's loop only.
  */
 @NullMarked

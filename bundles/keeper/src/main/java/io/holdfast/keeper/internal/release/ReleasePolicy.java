@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The rules that decide whether this peer may give up a copy. Reads the State and changes nothing. Thread-safe. */
+/** The rules that decide whether this peer may release a copy. Reads the State and changes nothing. Thread-safe. */
 @NullMarked
 public final class ReleasePolicy {
 

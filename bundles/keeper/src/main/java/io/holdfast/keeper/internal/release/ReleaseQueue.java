@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Takes up each kept copy when it is due, a bounded number at a time. For the keeper's loop only. */
+/** Processes each kept copy when it is due, a bounded number at a time. For the keeper's loop only. */
 @NullMarked
 public final class ReleaseQueue {
 

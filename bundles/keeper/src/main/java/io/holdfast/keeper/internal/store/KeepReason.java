@@ -22,7 +22,7 @@ public enum KeepReason {
     /** The copy may go, but the daemon did not unpin it. */
     UNPIN_FAILED;
 
-    /** Whether a copy that is kept for this reason may be the last one of wanted content. */
+    /** Whether a copy that is kept for this reason may be the last copy of content that is still needed. */
     public boolean preventsLeaving() {
         return this != RETENTION && this != UNPIN_FAILED;
     }

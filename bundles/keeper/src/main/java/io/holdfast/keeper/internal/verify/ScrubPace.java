@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the scrub to a rate of bytes. Thread-safe. */
+/** Limits the scrub to a number of bytes per second. Thread-safe. */
 @NullMarked
 final class ScrubPace implements ReadPace {
 
@@ -23,7 +23,7 @@ final class ScrubPace implements ReadPace {
 
     private final KeeperLoop loop;
     private final LongSupplier bytesPerSecond;
-    /** The time until which the bytes read so far are paid for. */
+    /** The time at which the rate allows the next read. */
     private double paidUntil;
     private long lastSeen;
 

@@ -67,7 +67,7 @@ public final class ContentRestore {
         return result;
     }
 
-    /** Gives up the work that an offline restore has left. */
+    /** Drops the work that an offline restore has left. */
     public void forget() throws IOException {
         Files.deleteIfExists(restoring);
         Files.deleteIfExists(restored);

@@ -35,7 +35,7 @@ final class DagBackup implements AutoCloseable {
     private final CarWriter cars;
     private final LongConsumer onWritten;
     private final BlockSet written = new BlockSet(WalkScale.DAG);
-    /** The steps of the current pin, and of complete pins before it. Pins that share a part so read it once. */
+    /** The steps of the current pin, and of complete pins before it. A part that pins share is therefore read once. */
     private BlockSet visited = new BlockSet(WalkScale.DAG);
 
     private record Read(Step step, CompletableFuture<ByteBuffer> block, boolean isNew) {}

@@ -106,7 +106,7 @@ public final class TransferPeer {
     }
 
     /**
-     * Hands a copy that the pinset does not ask of this peer to the keeper, which releases it against proof. No tracker would: it unpins
+     * Hands a copy that the pinset does not ask of this peer to the keeper, which releases it once others confirm theirs. A tracker unpins
      * only what it has pinned itself. Blocks.
      */
     void releaseIfSurplus(Cid cid, IpfsConnector guarded) {

@@ -63,7 +63,7 @@ public final class ConnectorSwitches implements AutoCloseable {
         control.scheduleWithFixedDelay(() -> follow(++ticks % TICKS_PER_ID == 0), 0, TICK.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Tells that a connector has begun to serve. Never blocks. */
+    /** Notes that a connector has begun to serve. Never blocks. */
     public void changed() {
         // the next switch may come before the control thread has time for this one
         String serving = connectors.serving();
@@ -191,7 +191,7 @@ public final class ConnectorSwitches implements AutoCloseable {
                 : new Transfer(at.name(), Phase.COPYING, at.visited(), at.total(), at.copied(), at.bytes(), at.failed(), at.problem());
     }
 
-    /** Gives up the transfer from this variant, and returns whether there was one. Blocks. */
+    /** Ends the transfer from this variant, and returns whether there was one. Blocks. */
     public boolean end(String variant) {
         return BlockingCalls.await(CompletableFuture.supplyAsync(() -> {
             follow(false);

@@ -28,7 +28,7 @@ final class LocalCopies {
         state = parts.part(State.class);
     }
 
-    /** The record of one copy. The tracker's status is worth an answer without it, so this does not fail. */
+    /** The record of one copy. Does not fail, because the tracker's status is useful without it. */
     CompletionStage<Fields> of(Cid cid) {
         return keeper.call(serving -> serving.records(self, List.of(cid))).thenApply(found -> fields(found.get(0)))
                 .exceptionally(e -> new Fields());

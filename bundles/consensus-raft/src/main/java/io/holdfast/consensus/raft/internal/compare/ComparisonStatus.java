@@ -35,7 +35,7 @@ public final class ComparisonStatus {
         return Optional.ofNullable(last);
     }
 
-    /** @param isAlone whether this peer is the only member, whose result is no news */
+    /** @param isAlone whether this peer is the only member, whose result needs no report */
     public synchronized void compared(Result result, String detail, boolean isAlone) {
         PinsetComparison now = new PinsetComparison(result, clock.instant(), detail);
         last = now;

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 public final class PinsetComparer {
     private static final Duration INTERVAL = Duration.ofMinutes(1);
-    /** An alarm ends soon after its cause. */
+    /** Short, so that the alarm ends soon after its cause. */
     private static final Duration ALARM_INTERVAL = Duration.ofSeconds(5);
     private static final long STEP_MILLIS = 50;
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);

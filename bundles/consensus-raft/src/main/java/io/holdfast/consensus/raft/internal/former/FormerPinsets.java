@@ -38,7 +38,7 @@ public final class FormerPinsets {
     private static final String TIME_PATTERN = "\\d{8}T\\d{6}\\.\\d{3}Z";
     private static final long MIN_PAUSE = Duration.ofSeconds(1).toNanos();
     private static final long PAUSE_AFTER_FAILURE = Duration.ofMinutes(1).toNanos();
-    /** Looking for pins that are back takes at most one second in so many. */
+    /** Looking for pins that are back takes at most one second in this many seconds. */
     private static final int TIME_SHARE = 50;
     private static final Logger LOG = LoggerFactory.getLogger(FormerPinsets.class);
 
@@ -196,7 +196,7 @@ public final class FormerPinsets {
         return !old.remoteFor(self) && (now.remoteFor(self) || (now.maxDepth() == 0 && old.maxDepth() != 0));
     }
 
-    /** Gives up the pins that {@link #summaries} reports. */
+    /** Releases the pins that {@link #summaries} reports. */
     public synchronized void release() throws IOException {
         checkOpen();
         for (FormerPinset pinset : holding) {

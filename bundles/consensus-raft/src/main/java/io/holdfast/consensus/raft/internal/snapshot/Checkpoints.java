@@ -123,7 +123,7 @@ final class Checkpoints implements Closeable {
         }
     }
 
-    /** Gives out none of the present checkpoints again. Waits for one that is being made. */
+    /** Stops handing out the present checkpoints. Waits for one that is being made. */
     void withdraw() {
         synchronized (making) {
             synchronized (held) {

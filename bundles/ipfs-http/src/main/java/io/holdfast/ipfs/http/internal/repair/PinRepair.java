@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class PinRepair {
     /** Beyond this number, an altered block is replaced at once. */
     private static final int MAX_POSTPONED = 1024;
-    /** After this many searches in vain, the repair no longer asks kubo's network. */
+    /** After this many failed searches, the repair no longer asks kubo's network. */
     private static final int MAX_FAILED_SEARCHES = 4;
 
     /**

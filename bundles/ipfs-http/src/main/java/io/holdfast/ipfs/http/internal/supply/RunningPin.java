@@ -46,7 +46,7 @@ public final class RunningPin {
         }
     }
 
-    /** A second call, made after the daemon was given all blocks, has pinned so many of them. */
+    /** A second call, made after the daemon was given all blocks, has pinned this many of them. */
     public synchronized void pinnedAgain(long blocks) {
         again = blocks;
         progress.accept(pinned + walked + again);
