@@ -24,14 +24,19 @@ final class LargePinBudget {
 
     /** Makes the change and gives the pin. Fails with {@link ClusterException.NotReady} if the pin is large and the budget is used up. */
     CompletionStage<Pin> holding(Pin pin, Supplier<CompletionStage<Void>> change) {
+        return within(pin, change).thenApply(v -> pin);
+    }
+
+    /** As {@link #holding}, but gives the result of the change. */
+    <T> CompletionStage<T> within(Pin pin, Supplier<CompletionStage<T>> change) {
         long bytes = HeapSize.of(pin);
         if (bytes < LARGE_PIN) {
-            return change.get().thenApply(v -> pin);
+            return change.get();
         }
         CompletionStage<Pin> admitted = used.getAndAdd(bytes) < capacity
                 ? CompletableFuture.completedFuture(pin)
                 : CompletableFuture.failedFuture(new ClusterException.NotReady(
                         "more than " + capacity + " bytes of large pins are being changed: try again", Duration.ofSeconds(1)));
-        return admitted.thenCompose(same -> change.get()).whenComplete((v, e) -> used.addAndGet(-bytes)).thenApply(v -> pin);
+        return admitted.thenCompose(same -> change.get()).whenComplete((v, e) -> used.addAndGet(-bytes));
     }
 }

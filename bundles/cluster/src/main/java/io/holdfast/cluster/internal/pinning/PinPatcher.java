@@ -48,7 +48,11 @@ public final class PinPatcher {
 
     /** As {@link io.holdfast.spi.cluster.Cluster#patch}. */
     public CompletionStage<Pin> patch(Cid cid, PinPatch patch, List<PeerId> preferred) {
-        return pinning.get(cid).thenCompose(pin -> log.read(state -> Claims.of(state, pin)).thenCompose(claims -> {
+        return pinning.get(cid).thenCompose(pin -> pinning.largePins().within(pin, () -> patch(pin, patch, preferred)));
+    }
+
+    private CompletionStage<Pin> patch(Pin pin, PinPatch patch, List<PeerId> preferred) {
+        return log.read(state -> Claims.of(state, pin)).thenCompose(claims -> {
             pinning.checkWritable();
             Pin wanted = checked(pin, claims, patch);
             boolean moves = !preferred.isEmpty() || patch.replicationMin() != 0 || patch.replicationMax() != 0
@@ -56,9 +60,10 @@ public final class PinPatcher {
             if (pin.type() == PinType.META) {
                 return patchRoot(wanted, patch, moves, preferred);
             }
-            refuse(pin.type() != PinType.DATA && moves, "found a " + pin.type().text() + ", expected the content's root CID");
+            refuse(pin.type() != PinType.DATA && (moves || patch.expireAt() != null),
+                    "found a " + pin.type().text() + ", expected the content's root CID");
             return moves ? move(pin, wanted, patch, preferred, RETRIES) : commit(patch.applyTo(pin), patch, null);
-        }));
+        });
     }
 
     /** The pin as the patch would leave it. */

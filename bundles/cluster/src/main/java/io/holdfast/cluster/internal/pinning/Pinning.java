@@ -153,7 +153,7 @@ public final class Pinning {
         return log.isSupported().thenCompose(isSupported -> !isSupported ? unpin(cid) : get(cid).thenCompose(pin -> {
             checkWritable();
             PinRules.checkUnpin(pin, clock.instant());
-            return timed(log.commit(new ClaimChange.Replace(cid, by, clock.instant()))).thenApply(v -> pin);
+            return largePins.holding(pin, () -> timed(log.commit(new ClaimChange.Replace(cid, by, clock.instant()))));
         }));
     }
 
@@ -167,6 +167,10 @@ public final class Pinning {
     /** Commits one change of a bulk request. */
     CompletionStage<Void> commit(Consensus to, PinChange change) {
         return change.isRemoval() ? ClaimLog.unpin(to, change.cid(), clock.instant()) : ClaimLog.pin(to, change.pin());
+    }
+
+    LargePinBudget largePins() {
+        return largePins;
     }
 
     ClaimLog log() {

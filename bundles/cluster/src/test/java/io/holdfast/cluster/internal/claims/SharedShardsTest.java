@@ -200,6 +200,13 @@ class SharedShardsTest {
     }
 
     @Test
+    void aShardTakesNoExpiryOfItsOwn() {
+        importRoot(TWO, SINGLE, SHARED, OF_TWO);
+        PinPatch expiry = new PinPatch(null, 0, 0, null, Instant.parse("2200-01-01T00:00:00Z"), Map.of(), null);
+        assertThatThrownBy(() -> get(peer.core.patch(SHARED, expiry, List.of()))).hasMessageContaining("expected the content's root CID");
+    }
+
+    @Test
     void anInnerNodeMayBeImportedAfterItsRoot() {
         Cid inner = store(SHARED);
         store(inner);
