@@ -27,7 +27,7 @@ final class Restoration {
     /** Names the backup whose content is still to be restored. The bundle {@code transfer} removes it. */
     static final String CONTENT_SOURCE = "restore.content";
     /** What a data folder's contents are; the rest can be made again, or is the daemon's. */
-    static final List<String> PIECES = List.of("service.json", "identity.json", "peerstore", "state", "tracker", "raft",
+    static final List<String> PIECES = List.of("service.json", "identity.json", "peerstore", "state", "tracker", "copies", "raft",
             DataFolder.RAFT_LOCATION,
             CONTENT_SOURCE);
     static final String NEW = "restore.new";
@@ -36,7 +36,7 @@ final class Restoration {
     static final String PLAN = "plan";
     /** The entries that a restore and its node create in {@link #NEW}. A folder with other entries is not ours. */
     private static final Pattern STAGED = Pattern.compile(String.join("|", PIECES)
-            + "|plan|blocks|cache|copies|deploy|former-pinsets|transfers|cluster\\.lock|console\\.(sock|path)"
+            + "|plan|blocks|cache|deploy|former-pinsets|transfers|cluster\\.lock|console\\.(sock|path)"
             + "|identity\\.json\\.new|\\.holdfast-.*");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
 
