@@ -98,8 +98,8 @@ class RemovedPinsTest {
         replace("x", "root");
         assertThat(a.holds("x")).as("while the cluster DAG is unread").isTrue();
 
-        commit(new ClaimChange.Link(set, List.of(cid("shard"))));
-        commit(new ClaimChange.Finish(set, ShardTask.find(a.state, set).orElseThrow().generation()));
+        commit(new ClaimChange.LinkParts(set, List.of(cid("shard"))));
+        commit(new ClaimChange.FinishTask(set, ShardTask.find(a.state, set).orElseThrow().generation()));
         cluster.pass(A_WHILE);
         assertThat(a.record("x").keptFor()).contains("shard " + cid("shard") + ": it is not in the pinset");
 
