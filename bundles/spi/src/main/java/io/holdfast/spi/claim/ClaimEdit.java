@@ -196,7 +196,9 @@ public final class ClaimEdit implements AutoCloseable {
         trash.addLink(set, part, at, replacedBy);
         Pin pin = pins.apply(part).filter(PinEdits::isPart).orElse(null);
         if (pin != null && !follow(pin)) {
-            ledger.endOwn(pin, claims.load(pin), at, replacedBy);
+            // its root was complete, so it belongs in the trash even if the upkeep has not removed its mark yet
+            Pin complete = PinEdits.withMetadata(pin, all -> all.remove(ShardSet.UPLOAD_MARK));
+            ledger.endOwn(complete, claims.load(complete), at, replacedBy);
         }
     }
 

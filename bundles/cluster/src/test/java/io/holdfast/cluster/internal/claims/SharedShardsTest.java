@@ -305,6 +305,20 @@ class SharedShardsTest {
     }
 
     @Test
+    void aRootThatIsUnpinnedRightAfterItsUploadReturnsWithItsShards() {
+        peer.fails = change -> change instanceof ClaimChange.UpdatePart;
+        Cid root = add(600_000);
+        List<Cid> shards = shards();
+        get(peer.core.unpin(root));
+        peer.restartAfter(Duration.ZERO);
+        until("its parts have gone", () -> peer.state.count() == 0);
+
+        get(peer.trash().restore(root));
+        assertThat(shards()).isNotEmpty().isEqualTo(shards);
+        assertThat(pins(PinType.SHARD)).allMatch(pin -> Times.isUnset(pin.options().expireAt()));
+    }
+
+    @Test
     void shardsFollowAPatchOfTheirRoot() {
         importRoot(ONE, SINGLE.withReplication(-1, -1), OF_ONE);
         get(peer.core.patch(ONE, new PinPatch(null, 1, 1, null, null, Map.of(), null), List.of()));
