@@ -2,7 +2,6 @@ package io.holdfast.chaos.content;
 
 import static io.holdfast.itest.Eventually.eventually;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.chaos.content.Violation.Finding;
 import io.holdfast.itest.Eventually;
 import io.holdfast.itest.content.Block;
@@ -147,22 +146,8 @@ final class Audit {
     /** Starts the work that the peers would do only much later. A later pin may reuse a damaged block, so this is repeated. */
     private void hasten() throws IOException {
         if (Instant.now().isAfter(nextScrub)) {
-            if (!nextScrub.equals(Instant.MIN)) {
-                releaseInterruptedAdds();
-            }
             nextScrub = Instant.now().plus(SCRUB_PAUSE);
             Answers.body(site.any(random).rest("POST", "/scrub"));
-        }
-    }
-
-    /** A holder protects an add for 10 minutes if a fault has kept the outcome from it. No other kept copy is forced out. */
-    private void releaseInterruptedAdds() throws IOException {
-        ContentPeer peer = site.any(random);
-        for (JsonNode copy : Answers.json(peer.rest("GET", "/copies/kept"))) {
-            if (copy.path("kept_for").asText().startsWith("an add ")) {
-                Journal.log("release of " + copy);
-                Answers.body(peer.rest("POST", "/copies/release?cid=" + copy.path("cid").asText() + "&peer=" + copy.path("peer").asText()));
-            }
         }
     }
 

@@ -47,8 +47,9 @@ final class CopyCheck {
         }
         unexplained.values().forEach(pin -> findings.add(new Finding(null, "nobody claims the pin " + pin.json())));
         for (ContentPeer peer : peers) {
-            checkBlocks(peer);
-            checkPins(peer);
+            Set<String> interrupted = interruptedAdds(peer);
+            checkBlocks(peer, !interrupted.isEmpty());
+            checkPins(peer, interrupted);
             if (!Pinset.of(peer).pins().equals(pinset.pins())) {
                 findings.add(new Finding(null, "the pinsets of " + peer + " and " + peers.get(0) + " differ"));
             }
@@ -81,7 +82,18 @@ final class CopyCheck {
         return factor < 0 ? peers.size() : factor;
     }
 
-    private void checkBlocks(ContentPeer peer) throws IOException {
+    /** The CIDs that this peer protects for 10 minutes, because a fault has kept the outcome of their add from it. */
+    private static Set<String> interruptedAdds(ContentPeer peer) throws IOException {
+        Set<String> cids = new HashSet<>();
+        for (JsonNode copy : Answers.json(peer.rest("GET", "/copies/kept?peer=" + peer.id()))) {
+            if (copy.path("kept_for").asText().startsWith("an add ")) {
+                cids.add(copy.path("cid").asText());
+            }
+        }
+        return cids;
+    }
+
+    private void checkBlocks(ContentPeer peer, boolean mayHoldMore) throws IOException {
         Set<Block> held = peer.held(items.stream().flatMap(item -> item.sample.blocks().stream()).toList());
         Set<Block> wanted = wantedBlocks.get(peer);
         for (Item item : items) {
@@ -90,14 +102,14 @@ final class CopyCheck {
             if (!missing.isEmpty()) {
                 findings.add(new Finding(item, peer + " lacks good copies of " + missing));
             }
-            if (!surplus.isEmpty()) {
+            if (!surplus.isEmpty() && !mayHoldMore) {
                 findings.add(new Finding(item, peer + " still holds " + surplus));
             }
         }
     }
 
     /** The tracker must report each pin as pinned, and a kubo must list exactly these pins. */
-    private void checkPins(ContentPeer peer) throws IOException {
+    private void checkPins(ContentPeer peer, Set<String> interrupted) throws IOException {
         Set<String> reported = new TreeSet<>();
         for (JsonNode status : Answers.json(peer.rest("GET", "/pins?local=true&filter=pinned"))) {
             reported.add(status.path("cid").asText());
@@ -109,6 +121,7 @@ final class CopyCheck {
                 Answers.json(peer.kubo().call("pin/ls?stream=true&type=" + type)).forEach(pin -> listed.add(pin.path("Cid").asText()));
             }
             listed.remove(EMPTY_FOLDER);
+            listed.removeIf(cid -> interrupted.contains(cid) && !wantedPins.get(peer).contains(cid));
             compare(peer, "the kubo", listed);
         }
     }
