@@ -10,6 +10,10 @@
   <name>Holdfast: interop with real peers</name>
   <description>The packed node with a real kubo behind it and a real ipfs-cluster-ctl before it; profile interop, folder of the peers in HOLDFAST_PEERS.</description>
 
+  <properties>
+    <holdfast.class.archive>true</holdfast.class.archive>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.holdfast</groupId><artifactId>itest-harness</artifactId><scope>test</scope></dependency>
     <!-- for the order of the build only: the tests read its tar.gz -->

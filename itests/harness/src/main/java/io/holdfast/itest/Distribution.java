@@ -92,15 +92,20 @@ public final class Distribution {
         command.add("daemon");
         command.addAll(Arrays.asList(args));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        environment(builder.environment(), env);
-        if (USES_CLASS_ARCHIVE && !env.containsKey("HOLDFAST_JAVA_OPTS") && this == get()) {
-            builder.environment().put("HOLDFAST_JAVA_OPTS", JAVA_OPTIONS + " -XX:SharedArchiveFile=" + ClassArchives.made().archive());
-        }
+        environment(builder.environment(), withClassArchive(env));
         try {
             return new RunningNode(this, data, builder.start());
         } catch (IOException e) {
             throw new AssertionError("cannot start " + command, e);
         }
+    }
+
+    private Map<String, String> withClassArchive(Map<String, String> env) {
+        Map<String, String> all = new HashMap<>(env);
+        if (USES_CLASS_ARCHIVE && !env.containsKey("HOLDFAST_JAVA_OPTS") && this == get()) {
+            all.put("HOLDFAST_JAVA_OPTS", JAVA_OPTIONS + " -XX:SharedArchiveFile=" + ClassArchives.made().archive());
+        }
+        return all;
     }
 
     /**
@@ -116,7 +121,7 @@ public final class Distribution {
         List<String> command = command(data);
         command.addAll(Arrays.asList(args));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
-        environment(builder.environment(), Map.of());
+        environment(builder.environment(), withClassArchive(Map.of()));
         return builder.start();
     }
 
@@ -124,7 +129,7 @@ public final class Distribution {
     public Result run(Path data, Map<String, String> env, String... args) {
         List<String> command = command(data);
         command.addAll(Arrays.asList(args));
-        return run(command, env);
+        return run(command, withClassArchive(env));
     }
 
     /** Runs this command with a clean environment to its end, at most a minute. */

@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 /** Waits for what is to become true: looks often, gives up after a bound. */
 public final class Eventually {
     private static final long PAUSE_NANOS = 20_000_000;
+    private static final long MAX_PAUSE_NANOS = 250_000_000;
 
     private Eventually() {
     }
@@ -24,7 +25,8 @@ public final class Eventually {
      * @throws AssertionError after the bound, with the last value or failure
      */
     public static <T> T eventually(String what, Duration bound, Source<T> source, Predicate<? super T> passes) {
-        long end = System.nanoTime() + bound.toNanos();
+        long begun = System.nanoTime();
+        long end = begun + bound.toNanos();
         Object last;
         Throwable failure = null;
         do {
@@ -42,7 +44,8 @@ public final class Eventually {
                 last = e;
                 failure = e;
             }
-            LockSupport.parkNanos(PAUSE_NANOS);
+            // a long wait looks less often, so that it leaves the processors to the nodes
+            LockSupport.parkNanos(Math.min(MAX_PAUSE_NANOS, PAUSE_NANOS + (System.nanoTime() - begun) / 16));
         } while (System.nanoTime() < end);
         throw new AssertionError("not within " + bound + ": " + what + "; last: " + last, failure);
     }
