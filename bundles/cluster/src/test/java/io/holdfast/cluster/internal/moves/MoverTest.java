@@ -3,8 +3,8 @@ package io.holdfast.cluster.internal.moves;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.internal.placement.Allocations;
-import io.holdfast.cluster.internal.placement.HolderProbe.Presence;
 import io.holdfast.cluster.internal.placement.EmptiestFirst;
+import io.holdfast.cluster.internal.placement.HolderProbe.Presence;
 import io.holdfast.cluster.internal.placement.Members;
 import io.holdfast.cluster.internal.placement.TestAllocations;
 import io.holdfast.cluster.internal.placement.Trust;

@@ -152,7 +152,7 @@ class PlacementSimulationTest {
         news();
         Mover mover = new Mover(pages, allocations,
                 (peer, cid) -> CompletableFuture.completedFuture(Presence.PRESENT), new Failures(), parts.part(Consensus.class),
-                        () -> CONFIG);
+                () -> CONFIG);
         Rebalancing rebalancing = new Rebalancing(pages, allocations, mover::change);
         Balance balance = Levels.of(fresh());
         rebalancing.begin(balance);

@@ -75,8 +75,8 @@ public final class ReleaseAttempts {
     CompletableFuture<Boolean> purge(Cid cid) {
         return begin(cid, attempt -> policy.decide(cid, attempt.kept) instanceof ReleaseDecision.Wait wait
                 && wait.reason() == KeepReason.RETENTION
-                ? attempt.unpin()
-                : completedFuture(false));
+                        ? attempt.unpin()
+                        : completedFuture(false));
     }
 
     private CompletableFuture<Boolean> begin(Cid cid, Function<Attempt, CompletionStage<Boolean>> work) {

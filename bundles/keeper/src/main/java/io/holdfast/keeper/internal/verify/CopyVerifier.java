@@ -105,13 +105,13 @@ public final class CopyVerifier {
         long begun = loop.now();
         CompletableFuture<Verification> checked =
                 CancellableSteps.run(steps -> steps.step(() -> daemon.verify(pin, pace)).thenApplyAsync(result -> {
-            bytesRead.add(result.bytes());
-            if (!watch.isValid() && (result.isWhole() || store.damaged().get(pin.cid()) == null)) {
-                throw new ClusterException.NotReady("the copy of " + pin.cid() + " changed during its verification", RETRY_AFTER);
-            }
-            record(pin.cid(), result, begun);
-            return result;
-        }, loop));
+                    bytesRead.add(result.bytes());
+                    if (!watch.isValid() && (result.isWhole() || store.damaged().get(pin.cid()) == null)) {
+                        throw new ClusterException.NotReady("the copy of " + pin.cid() + " changed during its verification", RETRY_AFTER);
+                    }
+                    record(pin.cid(), result, begun);
+                    return result;
+                }, loop));
         var unused = checked.whenComplete((result, e) -> watch.close());
         return checked;
     }
