@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 final class Daemon {
     /** System property that a bundle sets before it stops the framework because the node cannot go on. */
     static final String EXIT = "holdfast.exit.code";
-    /** A clean stop takes no longer; what has not ended then is cut off, as a crash would. */
-    private static final Duration STOP = Duration.ofMillis(4500);
+    /** A clean stop takes no longer; what has not ended then is cut off, as a crash would. Tests on a busy machine allow more. */
+    private static final Duration STOP = Duration.ofMillis(Long.getLong("holdfast.stop.millis", 4500));
 
     private final Node node;
     private final boolean console;

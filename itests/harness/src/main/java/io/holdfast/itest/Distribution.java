@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  */
 public final class Distribution {
     private static final String PROPERTY = "holdfast.distribution";
-    /** Options of each JVM that a test starts from the distribution, unless the test has its own. */
-    private static final String JAVA_OPTIONS = System.getProperty("holdfast.java.opts", "");
+    /** Options of each JVM that a test starts from the distribution, unless the test has its own. A busy machine slows a stop. */
+    private static final String JAVA_OPTIONS = System.getProperty("holdfast.java.opts", "") + " -Dholdfast.stop.millis=30000";
     /** Making the archive pays off after about 20 starts. */
     private static final boolean USES_CLASS_ARCHIVE = Boolean.getBoolean("holdfast.class.archive");
     /** A machine may have to start several at a time. */

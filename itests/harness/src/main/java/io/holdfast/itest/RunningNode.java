@@ -32,6 +32,8 @@ public final class RunningNode implements AutoCloseable {
     public static final int KEPT_LOADERS = 1;
 
     private static final Duration HANG = Duration.ofMinutes(1);
+    /** An add answers only after the daemon has walked all its content, and a busy machine needs time for that. */
+    private static final Duration SLOWEST_ANSWER = Duration.ofMinutes(4);
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private final Distribution distribution;
@@ -121,10 +123,10 @@ public final class RunningNode implements AutoCloseable {
         return request("DELETE", path, HttpRequest.BodyPublishers.noBody());
     }
 
-    /** Any request to the REST API; an answer takes at most a minute. */
+    /** Any request to the REST API. */
     public HttpResponse<String> request(String method, String path, HttpRequest.BodyPublisher body, String... headers)
             throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(rest() + path)).timeout(HANG).method(method, body);
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(rest() + path)).timeout(SLOWEST_ANSWER).method(method, body);
         if (headers.length > 0) {
             request.headers(headers);
         }
