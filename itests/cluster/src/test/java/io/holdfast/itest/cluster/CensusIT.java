@@ -103,6 +103,8 @@ class CensusIT {
     private void drain(Member member) throws Exception {
         assertThat(node.post("/peers/" + member.id + "/drain").statusCode()).isEqualTo(204);
         shows("/overview/events", "\"phase\":\"begun\"", "\"phase\":\"done\"");
+        // those events may be the other member's, and a member reports the end only of a drain that it has seen
+        node.awaitLog(BOUND, line -> line.contains("the drain of " + member.id + " is done"));
         assertThat(node.delete("/peers/" + member.id + "/drain").statusCode()).isEqualTo(204);
         node.awaitLog(BOUND, line -> line.contains("the drain of " + member.id + " has stopped"));
     }
