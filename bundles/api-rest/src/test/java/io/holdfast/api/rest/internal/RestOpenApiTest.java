@@ -105,7 +105,7 @@ class RestOpenApiTest extends OpenApiContract {
         askForPeers();
         for (String path : List.of("/id", "/version", "/health", "/health/ready", "/health/graph", "/health/alerts", "/health/bandwidth",
                 "/monitor/metrics", "/monitor/metrics/freespace", "/events", "/unpins", "/placement", "/placement/" + CID, "/lost",
-                "/balance", "/openapi.json")) {
+                "/balance", "/health/pinset", "/openapi.json")) {
             ask("GET", path);
         }
         ask("POST", "/balance");
