@@ -57,8 +57,6 @@
 
   <properties>
     <errorprone.version>2.42.0</errorprone.version>
-    <!-- The rules that only warn fail no build, and slow the compiler down. -Phints runs them. -->
-    <errorprone.options>-XepDisableAllWarnings</errorprone.options>
     <nullaway.version>0.14.4</nullaway.version>
     <!-- Packages older than the null checks, parted by commas. There, NullAway reads only the classes marked @NullMarked. -->
     <nullness.unmarked><!--
@@ -170,7 +168,7 @@
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne ${errorprone.options} -XepExcludedPaths:.*${released} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.holdfast -XepOpt:NullAway:UnannotatedSubPackages=${nullness.unmarked}</arg>
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*${released} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.holdfast -XepOpt:NullAway:UnannotatedSubPackages=${nullness.unmarked}</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -208,11 +206,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>hints</id>
-      <properties><errorprone.options>-XepDisableWarningsInGeneratedCode</errorprone.options></properties>
-    </profile>
-  </profiles>
 </project>

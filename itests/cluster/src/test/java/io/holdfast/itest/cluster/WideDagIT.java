@@ -25,11 +25,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes with the default heap handle chained dag-cbor blocks with 125,000 links each. */
+/** Nodes with the default heap handle 80 chained dag-cbor blocks with 125,000 links each. */
 class WideDagIT {
     private static final Duration BOUND = Duration.ofMinutes(3);
-    /** With 80, the pending links would exceed the heap. {@code DagWalkerTest} checks the walker's bound with less work. */
-    private static final int BLOCKS = Integer.getInteger("holdfast.wide.blocks", 20);
     private static final int LINKS = 125_000;
     /** These links of each block lead to a stored leaf, so a walk needs a scratch file. The others have an identity hash. */
     private static final int LEAF_LINKS = 1000;
@@ -81,7 +79,7 @@ class WideDagIT {
         byte[] toLeaf = link(root);
         byte[] inline = link(Cid.parse("bafkqaaa"));
         Deque<byte[]> sections = new ArrayDeque<>(List.of(section(root.toBytes(), LEAF)));
-        for (int i = 0; i < BLOCKS; i++) {
+        for (int i = 0; i < 80; i++) {
             ByteBuffer block = ByteBuffer.allocate(5 + (1 + LEAF_LINKS) * toLeaf.length + (LINKS - 1 - LEAF_LINKS) * inline.length);
             block.put((byte) 0x9a).putInt(LINKS).put(link(root));
             IntStream.range(1, LINKS).forEach(n -> block.put(n <= LEAF_LINKS ? toLeaf : inline));
