@@ -314,7 +314,7 @@ final class RaftPeer {
     }
 
     private boolean isCaughtUp() {
-        return !stopping && isMember() && !raft.isHalted() && !raft.isBehind() && route.leader() != null && raft.isCurrent();
+        return !raft.isRefusing() && isMember() && !raft.isHalted() && !raft.isBehind() && route.leader() != null && raft.isCurrent();
     }
 
     /** What is wrong with this peer's log or State, if anything is. */

@@ -319,6 +319,9 @@ abstract class SerialRaft extends RAFT {
             requests.forEach(r -> ((Action) r).run.run());
         } else if (!(requests.get(0) instanceof Proposal)) {
             receive(requests);
+        } else if (refusing) {
+            // taken from the queue before takeNoMore() could empty it
+            refuse(requests, stoppedNow());
         } else if (!isLeader()) {
             refuse(requests, notLeader());
         } else if (hasStarted()) {
@@ -419,10 +422,15 @@ abstract class SerialRaft extends RAFT {
         refuseQueued();
     }
 
-    /** From now on commands and changes of members are not ready, those in the queue too; those that have been taken from it go on. Does not block. */
+    /** From now on commands and changes of members are not ready, those in the queue too; those that have begun go on. Does not block. */
     void takeNoMore() {
         refusing = true;
         refuseQueued();
+    }
+
+    /** Whether {@link #takeNoMore} was called, so that no queued command will begin. */
+    boolean isRefusing() {
+        return refusing;
     }
 
     private void refuseQueued() {
