@@ -79,9 +79,7 @@ start_node() {
 
 stop_node() {
   # The README deletes the jar of the serving tracker, which deserves its warning.
-  # After its switch of connectors, a copy counts as damaged until the transfer has brought it (docs/transfers.md).
-  if grep -E ' (WARN|ERROR) ' "$work/node.log" |
-    grep -v -e 'tracker: durable .* serves instead of example' ${switched:+-e 'is damaged.*the daemon no longer pins it'}; then
+  if grep -E ' (WARN|ERROR) ' "$work/node.log" | grep -v 'tracker: durable .* serves instead of example'; then
     fail "the log has warnings"
   fi
   kill "$node"

@@ -25,4 +25,4 @@ added=$(sed -n 's/^added \(Qm.*\) kubo.txt$/\1/p' "$work/out")
 gives 'hello kubo' ipfs cat "$added"
 eventually is_copied http
 gives 'hello kubo' curl "http://127.0.0.1:8081/ipfs/$added"
-switched=yes stop_node
+stop_node

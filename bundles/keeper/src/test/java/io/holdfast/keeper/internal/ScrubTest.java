@@ -10,15 +10,20 @@ import io.holdfast.model.IpfsPin;
 import io.holdfast.model.IpfsPinStatus;
 import io.holdfast.model.PinMode;
 import io.holdfast.model.TrackerStatus;
+import io.holdfast.spi.copy.CopyKeeper;
+import io.holdfast.spi.copy.GuardedConnector;
 import io.holdfast.spi.copy.KeeperStatus;
 import io.holdfast.spi.event.Event;
 import io.holdfast.spi.event.EventKind;
+import io.holdfast.spi.ipfs.IpfsConnector;
 import io.holdfast.spi.state.PinChange;
 import io.holdfast.spi.stream.Feeds;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -83,6 +88,15 @@ class ScrubTest {
     void aPinThatVanishedFromTheDaemonIsDamage() {
         a.keeper.happened(Event.status(cluster.time.instant(), cid(X), TrackerStatus.UNEXPECTEDLY_UNPINNED, ""));
         assertThat(a.record(X).damage()).contains("no longer pins");
+    }
+
+    @Test
+    void aPinThatHasNotArrivedFromAnOldConnectorIsNoDamage() {
+        a.parts.with(IpfsConnector.class, new GuardedConnector(a.daemon, a.parts.part(CopyKeeper.class),
+                () -> Optional.of(block -> CompletableFuture.completedFuture(Optional.empty()))));
+        a.keeper.happened(Event.status(cluster.time.instant(), cid(X), TrackerStatus.UNEXPECTEDLY_UNPINNED, ""));
+        assertThat(a.record(X).damage()).isEmpty();
+        assertThat(a.events).isEmpty();
     }
 
     @Test

@@ -133,11 +133,8 @@ public final class CopyVerifier {
     /** A pin that the daemon lacks is damage only if the tracker had pinned it. */
     private CompletionStage<Verification> checkLoss(Pin pin) {
         return peer.tracker().call(tracker -> tracker.status(pin.cid())).thenApplyAsync(info -> {
-            if (info.status() != TrackerStatus.UNEXPECTEDLY_UNPINNED || store.damaged().get(pin.cid()) != null) {
-                return Verification.NOT_PINNED;
-            }
-            damages.vanished(pin.cid());
-            return Verification.damaged(0, DamageLog.VANISHED);
+            boolean isDamage = info.status() == TrackerStatus.UNEXPECTEDLY_UNPINNED && damages.vanished(pin.cid());
+            return isDamage ? Verification.damaged(0, DamageLog.VANISHED) : Verification.NOT_PINNED;
         }, loop);
     }
 

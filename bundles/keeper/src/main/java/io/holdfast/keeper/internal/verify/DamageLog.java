@@ -5,6 +5,7 @@ import io.holdfast.keeper.internal.loop.KeeperContext;
 import io.holdfast.keeper.internal.store.CopyStore;
 import io.holdfast.keeper.internal.store.DamageRecord;
 import io.holdfast.model.Cid;
+import io.holdfast.spi.copy.GuardedConnector;
 import io.holdfast.spi.event.Event;
 import io.holdfast.spi.event.EventKind;
 import io.holdfast.spi.event.EventListener;
@@ -42,11 +43,17 @@ public final class DamageLog {
         this.events = events;
     }
 
-    /** The daemon lacks a pin that it had. */
-    void vanished(Cid cid) {
-        if (store.damaged().get(cid) == null) {
-            damaged(cid, VANISHED);
+    /**
+     * Records that the daemon lacks a pin that this peer had. That is no damage while content is still being copied from an old connector.
+     *
+     * @return whether it recorded new damage
+     */
+    boolean vanished(Cid cid) {
+        if (store.damaged().get(cid) != null || context.peer().ipfs().get(GuardedConnector::hasOldStores)) {
+            return false;
         }
+        damaged(cid, VANISHED);
+        return true;
     }
 
     /** Also voids the verifications of this copy that are running or recent. */
