@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.chaos.content.Violation.Finding;
 import io.holdfast.itest.content.Block;
 import io.holdfast.itest.content.ContentPeer;
+import io.holdfast.itest.content.HttpCall;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,7 +49,7 @@ final class CopyCheck {
         unexplained.values().forEach(pin -> findings.add(new Finding(null, "nobody claims the pin " + pin.json())));
         for (ContentPeer peer : peers) {
             Set<String> interrupted = interruptedAdds(peer);
-            checkBlocks(peer, !interrupted.isEmpty());
+            checkBlocks(peer, blocksOf(interrupted, peer));
             checkPins(peer, interrupted);
             if (!Pinset.of(peer).pins().equals(pinset.pins())) {
                 findings.add(new Finding(null, "the pinsets of " + peer + " and " + peers.get(0) + " differ"));
@@ -93,16 +94,30 @@ final class CopyCheck {
         return cids;
     }
 
-    private void checkBlocks(ContentPeer peer, boolean mayHoldMore) throws IOException {
+    /** The blocks of the items that these roots and shards cover on this peer. */
+    private Set<Block> blocksOf(Set<String> cids, ContentPeer peer) throws IOException {
+        Set<Block> covered = new HashSet<>();
+        for (String cid : cids) {
+            HttpCall.Answer node = peer.readLocalBlock(cid);
+            for (Item item : items) {
+                item.sample.blocks().stream().filter(block -> item.cid().equals(cid) || node.isOk() && block.isLinkedFrom(node.body()))
+                        .forEach(covered::add);
+            }
+        }
+        return covered;
+    }
+
+    private void checkBlocks(ContentPeer peer, Set<Block> shielded) throws IOException {
         Set<Block> held = peer.held(items.stream().flatMap(item -> item.sample.blocks().stream()).toList());
         Set<Block> wanted = wantedBlocks.get(peer);
         for (Item item : items) {
             List<Block> missing = item.sample.blocks().stream().filter(b -> wanted.contains(b) && !held.contains(b)).toList();
-            List<Block> surplus = item.sample.blocks().stream().filter(b -> !wanted.contains(b) && held.contains(b)).toList();
+            List<Block> surplus = item.sample.blocks().stream()
+                    .filter(b -> held.contains(b) && !wanted.contains(b) && !shielded.contains(b)).toList();
             if (!missing.isEmpty()) {
                 findings.add(new Finding(item, peer + " lacks good copies of " + missing));
             }
-            if (!surplus.isEmpty() && !mayHoldMore) {
+            if (!surplus.isEmpty()) {
                 findings.add(new Finding(item, peer + " still holds " + surplus));
             }
         }

@@ -160,6 +160,11 @@ public final class ContentPeer implements AutoCloseable {
         return HttpCall.send(gatewayPort, "GET", "/ipfs/" + cid);
     }
 
+    /** Reads a block through the gateway, which answers 412 if this peer's daemon lacks it. */
+    public HttpCall.Answer readLocalBlock(String cid) throws IOException {
+        return HttpCall.send(gatewayPort, "GET", "/ipfs/" + cid + "?format=raw", new byte[0], "Cache-Control: only-if-cached");
+    }
+
     /** Collects the garbage of this peer's daemon. */
     public HttpCall.Answer collect() throws IOException {
         return rest("POST", "/ipfs/gc?local=true");
@@ -178,8 +183,7 @@ public final class ContentPeer implements AutoCloseable {
 
     /** The embedded node's files keep a removed block until they are compacted. */
     private boolean isIndexed(Block block) throws IOException {
-        HttpCall.Answer answer = HttpCall.send(gatewayPort, "GET", "/ipfs/" + block.cid() + "?format=raw", new byte[0],
-                "Cache-Control: only-if-cached");
+        HttpCall.Answer answer = readLocalBlock(block.cid());
         if (!answer.isOk() && answer.status() != 412) {
             throw new IOException("the gateway of " + name + " answers " + answer + ", expected 200 or 412");
         }
