@@ -32,8 +32,6 @@ public final class RunningNode implements AutoCloseable {
     public static final int KEPT_LOADERS = 1;
 
     private static final Duration HANG = Duration.ofMinutes(1);
-    /** An add answers only after the daemon has walked all its content, and a busy machine needs time for that. */
-    private static final Duration SLOWEST_ANSWER = Duration.ofMinutes(4);
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private final Distribution distribution;
@@ -123,10 +121,15 @@ public final class RunningNode implements AutoCloseable {
         return request("DELETE", path, HttpRequest.BodyPublishers.noBody());
     }
 
-    /** Any request to the REST API. */
+    /** Any request to the REST API; an answer takes at most a minute. */
     public HttpResponse<String> request(String method, String path, HttpRequest.BodyPublisher body, String... headers)
             throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(rest() + path)).timeout(SLOWEST_ANSWER).method(method, body);
+        return request(HANG, method, path, body, headers);
+    }
+
+    private HttpResponse<String> request(Duration bound, String method, String path, HttpRequest.BodyPublisher body, String... headers)
+            throws IOException, InterruptedException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(rest() + path)).timeout(bound).method(method, body);
         if (headers.length > 0) {
             request.headers(headers);
         }
@@ -135,10 +138,15 @@ public final class RunningNode implements AutoCloseable {
 
     /** Adds one file; its name is {@code f}. */
     public HttpResponse<String> upload(String query, byte[] content) throws IOException, InterruptedException {
+        return upload(query, content, HANG);
+    }
+
+    /** As {@link #upload(String, byte[])}, for content that takes the daemon long to pin. */
+    public HttpResponse<String> upload(String query, byte[] content, Duration bound) throws IOException, InterruptedException {
         HttpRequest.BodyPublisher body = HttpRequest.BodyPublishers.concat(
                 HttpRequest.BodyPublishers.ofString("--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"f\"\r\n\r\n"),
                 HttpRequest.BodyPublishers.ofByteArray(content), HttpRequest.BodyPublishers.ofString("\r\n--x--\r\n"));
-        return request("POST", "/add?" + query, body, "Content-Type", "multipart/form-data; boundary=x");
+        return request(bound, "POST", "/add?" + query, body, "Content-Type", "multipart/form-data; boundary=x");
     }
 
     /** Runs one console command; fails when the command does. */

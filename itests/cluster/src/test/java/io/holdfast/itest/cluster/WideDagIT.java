@@ -41,7 +41,7 @@ class WideDagIT {
         try (Member first = member(folder.resolve("first")); Member second = member(folder.resolve("second"))) {
             first.start();
             first.sees(first);
-            HttpResponse<String> added = first.node().upload("format=car", car.bytes());
+            HttpResponse<String> added = first.node().upload("format=car", car.bytes(), BOUND);
             assertThat(added.body()).contains(car.root().toString());
             first.node().kill9();
             first.start();
