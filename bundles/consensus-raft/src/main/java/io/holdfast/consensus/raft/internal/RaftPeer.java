@@ -51,6 +51,7 @@ final class RaftPeer {
     private static final long PATIENCE_MILLIS = 1_000;
     /** How long a stop lets the channel be left: with a member that is dead but not missed yet it takes longer. */
     private static final long LEAVING_MILLIS = 2_000;
+    private static final long TICKER_END_MILLIS = 20_000;
     private static final LongSupplier CLOCK = System::nanoTime;
 
     private final RaftFolder folder;
@@ -450,8 +451,17 @@ final class RaftPeer {
         } finally {
             // after the channel, as at the start
             unregister(DigestExchange.PROTOCOL, digestHandler);
+            endTicker();
             closeLog();
             folder.release();
+        }
+    }
+
+    /** The ticker writes into the folder, which the next owner may move or delete. */
+    private void endTicker() {
+        ticker.shutdown();
+        if (!await(ticker, TICKER_END_MILLIS)) {
+            LOG.warn("raft's watch has not ended within {} ms", TICKER_END_MILLIS);
         }
     }
 
