@@ -37,7 +37,8 @@
     <!-- fixed, so that a rebuild gives the same bytes -->
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
 
-    <bnd.version>7.1.0</bnd.version>
+    <!-- from 7.2 on, bnd leaves an unchanged jar alone, so a second build compiles nothing -->
+    <bnd.version>7.2.1</bnd.version>
     <felix.framework.version>7.0.5</felix.framework.version>
     <felix.scr.version>2.2.18</felix.scr.version>
     <felix.configadmin.version>1.9.26</felix.configadmin.version>

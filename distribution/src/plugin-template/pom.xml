@@ -32,7 +32,7 @@
       <plugin><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
       <plugin>
         <!-- makes the jar a bundle: writes its imports, and describes its components and settings -->
-        <groupId>biz.aQute.bnd</groupId><artifactId>bnd-maven-plugin</artifactId><version>7.1.0</version>
+        <groupId>biz.aQute.bnd</groupId><artifactId>bnd-maven-plugin</artifactId><version>7.2.1</version>
         <extensions>true</extensions>
         <configuration>
           <bnd><![CDATA[
