@@ -106,7 +106,8 @@ public final class Keeper implements CopyKeeper, RpcEndpoint, EventListener, Met
         verifier = new CopyVerifier(context, damages);
         ReleasePolicy policy = new ReleasePolicy(context.peer(), loop, catchUp, () -> setup.config().get().retention(),
                 store.kept().count() > 0);
-        ReleaseAttempts attempts = new ReleaseAttempts(context, policy, new ShardProofs(context, policy, new ProofCollector(context, rpc)));
+        ReleaseAttempts attempts =
+                new ReleaseAttempts(context, policy, new ShardProofs(context, policy, new ProofCollector(context, rpc)), verifier);
         queue = new ReleaseQueue(context, attempts);
         gate = new ConnectorGate(context, policy, queue, verifier);
         handOver = new HandOver(context, policy, queue, catchUp);

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinMode;
 import io.holdfast.model.PinOptions;
+import io.holdfast.model.TrackerStatus;
 import io.holdfast.spi.copy.CopyKeeper;
 import io.holdfast.spi.copy.GuardedConnector;
 import io.holdfast.spi.exchange.BlockSource;
@@ -73,6 +74,26 @@ class ReleaseTest {
         assertThat(a.holds(X)).isFalse();
         assertThat(a.record(X).keptFor()).isEmpty();
         assertThat(List.of(b.daemon.verifyCalls(), c.daemon.verifyCalls())).containsExactly(1, 1);
+    }
+
+    @Test
+    void aKeptCopyIsFoundDamagedWhenItsNewHolderFailsToFetchIt() {
+        moveFromA(b);
+        a.daemon.faults().alter(cid(X));
+        cluster.pass(A_WHILE);
+        assertThat(a.daemon.verifyCalls()).isZero();
+        b.statusWithoutCopy = TrackerStatus.PIN_ERROR;
+        cluster.pass(A_WHILE);
+        assertThat(a.record(X).damage()).isNotEmpty();
+        assertThat(a.holds(X)).isTrue();
+    }
+
+    @Test
+    void aKeptCopyIsReadOnlyOnceWhileItsNewHolderKeepsFailing() {
+        b.statusWithoutCopy = TrackerStatus.PIN_ERROR;
+        moveFromA(b);
+        cluster.pass(A_WHILE);
+        assertThat(a.daemon.verifyCalls()).isOne();
     }
 
     @Test

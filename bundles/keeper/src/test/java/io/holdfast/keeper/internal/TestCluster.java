@@ -128,6 +128,7 @@ final class TestCluster implements AutoCloseable {
         MapStores stores = new MapStores();
         volatile CompletableFuture<Void> sync = completedFuture(null);
         volatile String reasonToKeep;
+        volatile TrackerStatus statusWithoutCopy = TrackerStatus.PINNING;
         volatile boolean isOld;
         volatile boolean isDown;
         volatile Keeper keeper;
@@ -180,7 +181,7 @@ final class TestCluster implements AutoCloseable {
         private CompletionStage<PinInfo> status(Cid cid) {
             Pin pin = state.get(cid).orElseThrow();
             return guarded.pinStatus(cid, PinMode.RECURSIVE).thenApply(status -> PinInfo.of(pin, id,
-                    PinInfoShort.of(status.isPinned(-1) ? TrackerStatus.PINNED : TrackerStatus.PINNING, time.instant(), "")));
+                    PinInfoShort.of(status.isPinned(-1) ? TrackerStatus.PINNED : statusWithoutCopy, time.instant(), "")));
         }
 
         private Consensus consensus() {

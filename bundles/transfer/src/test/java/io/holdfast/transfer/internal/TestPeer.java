@@ -55,6 +55,7 @@ public final class TestPeer implements TransferListener {
     public final MemoryDaemon members = new MemoryDaemon();
     public final TestParts parts = new TestParts();
     public final Set<Cid> recovered = ConcurrentHashMap.newKeySet();
+    public final Set<Cid> verified = ConcurrentHashMap.newKeySet();
     public final Set<Cid> doubted = ConcurrentHashMap.newKeySet();
     public final NavigableSet<Cid> kept = new ConcurrentSkipListSet<>();
     public final Map<Cid, String> failures = new ConcurrentHashMap<>();
@@ -70,14 +71,21 @@ public final class TestPeer implements TransferListener {
         Consensus consensus = fake(Consensus.class, Map.of("waitForSync", args -> CompletableFuture.completedFuture(null),
                 "reasonToKeep", args -> Optional.of("the pinset may be wrong").filter(reason -> doubted.contains(args[0]))));
         parts.with(State.class, state).with(Consensus.class, consensus)
-                .with(CopyKeeper.class, fake(CopyKeeper.class, Map.of("guard", args -> guard, "kept", args -> CompletableFuture
-                        .completedFuture(
-                                (args[1] == null ? kept : kept.tailSet((Cid) args[1], false)).stream().map(CopyRecord::unknown).toList()))))
+                .with(CopyKeeper.class,
+                        fake(CopyKeeper.class, Map.of("guard", args -> guard, "verify", this::verify, "kept", args -> CompletableFuture
+                                .completedFuture(
+                                        (args[1] == null ? kept : kept.tailSet((Cid) args[1], false)).stream().map(CopyRecord::unknown)
+                                                .toList()))))
                 .with(PinTracker.class, fake(PinTracker.class, Map.of("recover", args -> {
                     recovered.add((Cid) args[0]);
                     return CompletableFuture.completedFuture(null);
                 })));
         serve(daemon, Optional::empty);
+    }
+
+    private Object verify(Object[] args) {
+        verified.add((Cid) args[1]);
+        return CompletableFuture.completedFuture(CopyRecord.unknown((Cid) args[1]));
     }
 
     private static <T> T fake(Class<T> type, Map<String, Function<Object[], Object>> methods) {

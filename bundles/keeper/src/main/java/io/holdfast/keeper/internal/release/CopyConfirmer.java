@@ -94,7 +94,7 @@ public final class CopyConfirmer {
 
     private CompletionStage<String> whyNot(Cid cid) {
         return context.peer().tracker().call(tracker -> tracker.status(cid)).thenApply(
-                info -> "its status is " + info.status().text() + (info.info().error().isEmpty() ? "" : " (" + info.info().error() + ")"));
+                info -> ProofCollector.statusText(info.status()) + (info.info().error().isEmpty() ? "" : " (" + info.info().error() + ")"));
     }
 
     private CompletionStage<Boolean> verified(Pin pin) {

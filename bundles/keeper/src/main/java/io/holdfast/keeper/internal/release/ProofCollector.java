@@ -62,6 +62,16 @@ public final class ProofCollector {
                 .thenCompose(lack -> lack.isEmpty() ? verify(holders, status) : completedFuture(lack));
     }
 
+    /** Whether, by this result of {@link #collect}, a peer has tried to pin and has failed. */
+    static boolean namesFailedPin(String lack) {
+        return lack.contains(statusText(TrackerStatus.PIN_ERROR));
+    }
+
+    /** How a refusal names the status of a pin. Other peers read this text, so it must not change. */
+    static String statusText(TrackerStatus status) {
+        return "its status is " + status.text();
+    }
+
     /** Spreads the work over the peers by the CID. */
     private List<PeerId> inOrder(ReleaseDecision.Prove demand) {
         silent.values().removeIf(until -> until <= loop.now());
@@ -120,7 +130,7 @@ public final class ProofCollector {
         return rpc.call(holder, KeeperMethods.CONFIRM, question, limit,
                 () -> rpc.call(holder, RpcMethods.TRACKER_STATUS, question.cid(), STATUS_LIMIT)
                         .thenCompose(info -> info.status() != TrackerStatus.PINNED
-                                ? completedFuture("its status is " + info.status().text())
+                                ? completedFuture(statusText(info.status()))
                                 : rpc.call(holder, KeeperMethods.CONFIRM, question, limit, () -> completedFuture(""))));
     }
 }

@@ -9,6 +9,8 @@ import io.holdfast.keeper.internal.loop.KeeperPeer;
 import io.holdfast.keeper.internal.store.CopyStore;
 import io.holdfast.keeper.internal.store.KeepReason;
 import io.holdfast.keeper.internal.store.KeptCopy;
+import io.holdfast.keeper.internal.store.LastVerification;
+import io.holdfast.keeper.internal.verify.CopyVerifier;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
 import io.holdfast.spi.consensus.Consensus;
@@ -45,14 +47,16 @@ public final class ReleaseAttempts {
     private final CidActivity activity;
     private final ReleasePolicy policy;
     private final ShardProofs proofs;
+    private final CopyVerifier verifier;
 
-    public ReleaseAttempts(KeeperContext context, ReleasePolicy policy, ShardProofs proofs) {
+    public ReleaseAttempts(KeeperContext context, ReleasePolicy policy, ShardProofs proofs, CopyVerifier verifier) {
         this.peer = context.peer();
         this.loop = context.loop();
         this.store = context.store();
         this.activity = context.activity();
         this.policy = policy;
         this.proofs = proofs;
+        this.verifier = verifier;
     }
 
     /** Follows the policy. */
@@ -141,9 +145,19 @@ public final class ReleaseAttempts {
                 if (!isHeld) {
                     return completedFuture(gone());
                 }
-                return proofs.collect(demand).thenComposeAsync(lack -> lack.isEmpty() ? proven(demand)
-                        : completedFuture(postpone(demand.reason(), explain(demand, lack), 0)), loop);
+                return proofs.collect(demand).thenComposeAsync(lack -> lack.isEmpty() ? proven(demand) : unproven(demand, lack), loop);
             }, loop);
+        }
+
+        /** If another peer has failed to fetch the content, this copy may be the cause. It is then verified, once for each wait. */
+        private CompletionStage<Boolean> unproven(ReleaseDecision.Prove demand, String lack) {
+            postpone(demand.reason(), explain(demand, lack), 0);
+            LastVerification last = store.verified().get(cid);
+            boolean isChecked = store.damaged().get(cid) != null || (last != null && last.at() >= kept.since());
+            if (isChecked || !demand.pin().cid().equals(cid) || !ProofCollector.namesFailedPin(lack)) {
+                return completedFuture(false);
+            }
+            return verifier.verify(demand.pin()).handleAsync((result, e) -> false, loop);
         }
 
         private CompletionStage<Boolean> proven(ReleaseDecision.Prove demand) {

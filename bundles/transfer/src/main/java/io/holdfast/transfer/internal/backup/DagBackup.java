@@ -18,6 +18,8 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,8 @@ final class DagBackup implements AutoCloseable {
     private final BlockSet written = new BlockSet(WalkScale.DAG);
     /** The steps of the current pin, and of complete pins before it. A part that pins share is therefore read once. */
     private BlockSet visited = new BlockSet(WalkScale.DAG);
+    /** Whether this peer's daemon has failed to give a block of the current pin. Set by the threads that read. */
+    private final AtomicBoolean hasLocalFailure = new AtomicBoolean();
 
     private record Read(Step step, CompletableFuture<ByteBuffer> block, boolean isNew) {}
 
@@ -63,6 +67,9 @@ final class DagBackup implements AutoCloseable {
                 // a later pin that shares the missing part must fail too
                 visited.close();
                 visited = new BlockSet(WalkScale.DAG);
+            }
+            if (hasLocalFailure.getAndSet(false)) {
+                peer.reportUnreadable(pin);
             }
             return Optional.ofNullable(first);
         }
@@ -91,9 +98,14 @@ final class DagBackup implements AutoCloseable {
             return new Read(step, CompletableFuture.completedFuture(known), false);
         }
         return new Read(step, peer.ipfs().call(daemon -> daemon.getLocalBlock(cid)).thenApply(block -> BlockChecks.checked(cid, block))
-                .exceptionallyCompose(local -> members.read(cid).exceptionally(remote -> {
-                    throw notFound(ClusterException.of(local), ClusterException.of(remote));
-                })).toCompletableFuture(), true);
+                .exceptionallyCompose(local -> fromMembers(cid, members, local)).toCompletableFuture(), true);
+    }
+
+    private CompletionStage<ByteBuffer> fromMembers(Cid cid, PinBlockFetcher members, Throwable local) {
+        hasLocalFailure.set(true);
+        return members.read(cid).exceptionally(remote -> {
+            throw notFound(ClusterException.of(local), ClusterException.of(remote));
+        });
     }
 
     private static ClusterException notFound(ClusterException local, ClusterException remote) {

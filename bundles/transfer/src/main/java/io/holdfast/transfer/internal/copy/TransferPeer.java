@@ -7,6 +7,7 @@ import io.holdfast.model.ClusterException;
 import io.holdfast.model.PeerId;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinType;
+import io.holdfast.spi.copy.CopyKeeper;
 import io.holdfast.spi.copy.GuardedConnector;
 import io.holdfast.spi.exchange.BlockExchange;
 import io.holdfast.spi.ipfs.IpfsConnector;
@@ -21,9 +22,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The parts of this peer that a transfer works with. Thread-safe. */
 public final class TransferPeer {
+    private static final Logger LOG = LoggerFactory.getLogger(TransferPeer.class);
+
     private final Node node;
     private final Parts parts;
     private final boolean isOffline;
@@ -91,6 +96,18 @@ public final class TransferPeer {
             try (Lease<IpfsConnector> daemon = ipfs().acquire()) {
                 temporaryPins.releaseLeftovers(GuardedConnector.unguarded(daemon.service()));
             }
+        }
+    }
+
+    /** Has the keeper verify this peer's copy, if it should have one, because a block was unreadable. Blocks. */
+    public void reportUnreadable(Pin pin) {
+        if (isOffline || pin.remoteFor(id())) {
+            return;
+        }
+        try {
+            await(part(CopyKeeper.class).call(keeper -> keeper.verify(id(), pin.cid())));
+        } catch (ClusterException e) {
+            LOG.debug("could not verify {}, so the next scrub will: {}", pin.cid(), e.getMessage());
         }
     }
 

@@ -70,6 +70,18 @@ class ContentBackupTest extends BackupFixture {
     }
 
     @Test
+    void aCopyWithAnUnreadableBlockIsVerified() throws IOException {
+        List<Block> broken = file("broken", 3);
+        source.add(broken);
+        source.add(file("whole", 3));
+        source.daemon.blocks.remove(broken.get(2).cid().multihash());
+
+        backup();
+
+        assertThat(source.verified).containsExactly(broken.get(0).cid());
+    }
+
+    @Test
     void eachKindOfPinGetsTheBlocksThatItCovers() throws IOException {
         List<Block> direct = file("direct", 2);
         Pin directPin = source.add(source.daemon, direct, Pin.of(direct.get(0).cid(), pinOf(direct).options().withMode(PinMode.DIRECT)));
