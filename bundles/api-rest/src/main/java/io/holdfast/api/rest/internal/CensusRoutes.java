@@ -31,7 +31,7 @@ final class CensusRoutes {
     static void lost(Exchange x, Cluster cluster) {
         Query q = Query.parse(x.request.getQueryString());
         ListQuery list = ListQuery.parse(q);
-        Set<Safety> safety = q.value("safety", "lost, never_arrived or unreachable", Safety::parseWithoutCopy);
+        Set<Safety> safety = q.value("safety", "values separated by commas", Safety::parseWithoutCopy);
         CopyQuery query = new CopyQuery(list.pins(), safety == null ? Safety.WITHOUT_COPY : safety, null, null, list.after());
         x.lines(census(cluster).list(query), list.limit(), CensusRoutes::write, report -> report.copies().pin().cid());
     }

@@ -69,7 +69,7 @@ public final class PinPatcher {
     /** The pin as the patch would leave it. */
     private Pin checked(Pin pin, Claims claims, PinPatch patch) {
         PinOptions options = pin.options();
-        PinRules.checkFactors(patch.replicationMin() == 0 ? options.replicationMin() : patch.replicationMin(),
+        checkFactors(patch.replicationMin() == 0 ? options.replicationMin() : patch.replicationMin(),
                 patch.replicationMax() == 0 ? options.replicationMax() : patch.replicationMax());
         Instant expiry = patch.expireAt();
         if (expiry != null && !expiry.equals(Times.ZERO)) {
@@ -96,17 +96,28 @@ public final class PinPatcher {
         return pin;
     }
 
+    /** A pin call answers wrong factors with status 500, as IPFS Cluster does. A patch need not. */
+    private static void checkFactors(int min, int max) {
+        try {
+            PinRules.checkFactors(min, max);
+        } catch (ClusterException.Refused e) {
+            throw new ClusterException.Invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
     private static void refuse(boolean isWrong, String text) {
         if (isWrong) {
-            throw new ClusterException.Refused(text);
+            throw new ClusterException.Invalid(text);
         }
     }
 
     private CompletionStage<Pin> patchRoot(Pin wanted, PinPatch patch, boolean moves, List<PeerId> preferred) {
         refuse(!preferred.isEmpty(), "found peers for sharded content, expected a rule in the metadata " + PlaceRule.KEY);
         return log.isSupported().thenCompose(isSupported -> {
-            refuse(!isSupported && (moves || patch.expireAt() != null),
-                    "cannot change the shards of " + wanted.cid() + ": the consensus, the State or a member does not support claims");
+            if (!isSupported && (moves || patch.expireAt() != null)) {
+                throw new ClusterException.Refused(
+                        "cannot change the shards of " + wanted.cid() + ": the consensus, the State or a member does not support claims");
+            }
             // fails if no shard could be placed like this
             return moves ? allocations.place(wanted, null) : CompletableFuture.completedFuture(wanted);
         }).thenCompose(v -> commit(wanted, patch, null)).thenCompose(pin -> pinning.upkeep().settleParts().thenApply(v -> pin));
