@@ -35,6 +35,8 @@ import org.slf4j.LoggerFactory;
 public final class Fetcher {
     private static final Logger LOG = LoggerFactory.getLogger(Fetcher.class);
     private static final Duration SECOND = Duration.ofSeconds(1);
+    /** After this many seconds of silence, the other members are asked first. The member's daemon may hang. */
+    private static final int SLOW_LIMIT = 5;
     /** A member of which nothing comes for so long, in seconds, is not waited for. */
     private static final int QUIET_LIMIT = 30;
     /** So long a member is waited for that has given blocks before it was lost: it may be restarting. */
@@ -94,8 +96,8 @@ public final class Fetcher {
 
     private void ask(Want want) {
         FetchSession session = want.session();
-        Provider next = want.untried.stream().map(this::provider)
-                .min(Comparator.comparingInt((Provider p) -> session.rank(p.peer)).thenComparingInt(Provider::load)).orElse(null);
+        Provider next = want.untried.stream().map(this::provider).min(Comparator.comparingInt((Provider p) -> want.slow.indexOf(p.peer))
+                .thenComparingInt(p -> session.rank(p.peer)).thenComparingInt(Provider::load)).orElse(null);
         if (next == null) {
             exhausted(want);
         } else if (next.isFull()) {
@@ -220,10 +222,26 @@ public final class Fetcher {
                     if (p.load() > 0 && ++p.quiet > QUIET_LIMIT) {
                         p.close();
                         lost(p.peer, "nothing came for " + QUIET_LIMIT + " seconds");
+                    } else if (p.quiet >= SLOW_LIMIT) {
+                        askOthersFirst(p);
                     }
                 }
+                askOn();
                 watch();
             });
+        }
+    }
+
+    /** Puts a slow member last in line for each of its blocks, once, if another member is left to ask. */
+    private void askOthersFirst(Provider slow) {
+        for (Want want : slow.wants()) {
+            if (!want.untried.isEmpty() && !want.slow.contains(slow.peer)) {
+                want.slow.add(slow.peer);
+                slow.settled(want, true);
+                want.untried.add(slow.peer);
+                want.waiters.forEach(w -> w.session().answered(slow.peer, false));
+                ask(want);
+            }
         }
     }
 

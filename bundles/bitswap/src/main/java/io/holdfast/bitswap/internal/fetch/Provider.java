@@ -35,6 +35,10 @@ final class Provider {
         return asked.size();
     }
 
+    List<Want> wants() {
+        return List.copyOf(asked.values());
+    }
+
     boolean isFull() {
         return asked.size() >= MAX_ASKED;
     }
@@ -77,7 +81,7 @@ final class Provider {
 
     /** Forgets all that was asked; gives it. */
     List<Want> forget() {
-        List<Want> all = List.copyOf(asked.values());
+        List<Want> all = wants();
         asked.clear();
         unsent.clear();
         isSending = false;

@@ -22,6 +22,8 @@ final class Want {
     final Set<PeerId> untried;
     /** Who was asked and has not answered. */
     final Set<PeerId> silent = new LinkedHashSet<>();
+    /** Who was asked, took too long, and is asked again after the others, in this order. */
+    final List<PeerId> slow = new ArrayList<>(0);
     /** Who is to answer; null = nobody is asked now. */
     @Nullable
     Provider asked;
