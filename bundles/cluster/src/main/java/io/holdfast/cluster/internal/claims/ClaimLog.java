@@ -66,6 +66,11 @@ public final class ClaimLog {
                 .allOf(changes.stream().map(change -> commit(change).toCompletableFuture()).toArray(CompletableFuture[]::new));
     }
 
+    /** Completes when this peer's State has every change that was acknowledged before the call. */
+    CompletionStage<Void> catchUp() {
+        return consensus.call(Consensus::waitForSync);
+    }
+
     public <T> CompletionStage<T> read(Function<State, T> reader) {
         return state.call(s -> CompletableFuture.completedFuture(reader.apply(s)));
     }

@@ -98,12 +98,14 @@ public final class TrashBin implements TrashService {
                 .thenApply(pin -> pin.orElseThrow(() -> new ClusterException.NotFound(cid + " was removed again")));
     }
 
+    /** Also waits for the State to catch up. A peer that is behind would restore the claims of an earlier removal. */
     private CompletionStage<Void> mayRestore() {
-        return log.isTaken().thenAccept(isTaken -> {
+        return log.isTaken().thenCompose(isTaken -> {
             checkWritable.run();
             if (!isTaken) {
                 throw new ClusterException.Refused("cannot restore pins: the consensus or a member does not support claims");
             }
+            return log.catchUp();
         });
     }
 

@@ -54,6 +54,7 @@ final class ClaimingPeer implements Consensus, AutoCloseable {
     volatile Predicate<ClaimChange> fails = change -> false;
     /** Runs once, before the next change. */
     volatile Runnable interloper;
+    volatile CompletableFuture<Void> caughtUp = CompletableFuture.completedFuture(null);
     volatile boolean supportsClaims = true;
     volatile boolean leads = true;
     volatile ClusterCore core;
@@ -134,6 +135,11 @@ final class ClaimingPeer implements Consensus, AutoCloseable {
     public CompletionStage<Void> claim(ClaimChange change) {
         return fails.test(change) ? CompletableFuture.failedFuture(new ClusterException.Internal("killed", null))
                 : write((writer, at) -> writer.add(ClaimChange.decode(ByteBuffer.wrap(change.encode())), at));
+    }
+
+    @Override
+    public CompletionStage<Void> waitForSync() {
+        return caughtUp;
     }
 
     @Override

@@ -28,6 +28,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -196,6 +198,20 @@ class PatchAndTrashTest {
         assertThat(peer.state.count()).isEqualTo(1200);
         assertThat(trash()).containsExactly(Y, X);
         assertThat(get(peer.trash().restore(Y)).options().expireAt()).isEqualTo(Times.ZERO);
+    }
+
+    @Test
+    void aPeerThatIsBehindRestoresTheLatestRemoval() {
+        pin(X, OPTIONS);
+        get(peer.core.unpin(X));
+        peer.caughtUp = new CompletableFuture<>();
+
+        CompletionStage<Pin> restored = peer.trash().restore(X);
+        pin(X, OPTIONS.withName("newer"));
+        get(peer.core.unpin(X));
+        peer.caughtUp.complete(null);
+
+        assertThat(get(restored).options().name()).isEqualTo("newer");
     }
 
     @Test
