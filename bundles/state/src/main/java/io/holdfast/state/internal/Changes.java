@@ -28,6 +28,7 @@ final class Changes {
     private final Standing before;
     private final WriteBatch batch = new WriteBatch();
     private final Map<Cid, PinChange> last = new HashMap<>();
+    private final Map<Cid, byte[]> values = new HashMap<>();
     private final List<ChangedPin> feed = new ArrayList<>();
     private final List<Cid> withStaleKeys = new ArrayList<>();
     private long growth;
@@ -43,9 +44,9 @@ final class Changes {
     void add(List<PinChange> changes) throws IOException {
         for (int from = 0; from < changes.size(); from += PINS_PER_READ) {
             List<PinChange> some = changes.subList(from, Math.min(changes.size(), from + PINS_PER_READ));
-            List<byte[]> values = pins.beforeChange(some.stream().map(PinChange::cid).toList());
+            List<byte[]> stored = pins.beforeChange(some.stream().map(PinChange::cid).toList());
             for (int i = 0; i < some.size(); i++) {
-                add(some.get(i), values.get(i));
+                add(some.get(i), stored.get(i));
             }
         }
     }
@@ -68,8 +69,10 @@ final class Changes {
         }
         if (change.isRemoval()) {
             batch.delete(key);
+            values.put(change.cid(), null);
         } else {
             byte[] encoded = PinProto.encode(change.pin());
+            values.put(change.cid(), encoded);
             batch.put(key, encoded);
             digest = digest.plus(encoded);
         }
@@ -135,9 +138,9 @@ final class Changes {
         }
     }
 
-    /** The pins that they change. */
-    Set<Cid> cids() {
-        return last.keySet();
+    /** The new value of each pin that they change; null for a removed one. */
+    Map<Cid, byte[]> values() {
+        return values;
     }
 
     /** The same changes for the feed, with the allocations before each. */

@@ -4,7 +4,6 @@ import io.holdfast.model.Cid;
 import io.holdfast.spi.store.OrderedStore;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -12,16 +11,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The pins of a store as they lie there. Who judges a change looks at what is there first, and the change needs the same a moment later: so
- * what was found last is remembered until it changes. Thread-safe.
+ * what was found or written last is remembered. Thread-safe.
  */
 final class PinValues {
     /** More than are on their way through a consensus at a time. */
     private static final int MOST = 8192;
     /** Bytes; longer values are not remembered. */
     private static final int LONGEST = 512;
+    private static final Predicate<Cid> NONE = cid -> false;
 
     private final OrderedStore store;
     // these under the lock of this; null = there is no such pin
@@ -32,8 +33,8 @@ final class PinValues {
         }
     };
     private final Set<Look> looking = Collections.newSetFromMap(new IdentityHashMap<>());
-    /** While a write is under way, a remembered value may be older than the store's. */
-    private boolean isChanging;
+    /** The pins of the write that is under way. Their remembered values may be older than the store's. */
+    private Predicate<Cid> isChanging = NONE;
 
     /** A look-up under way: what changes meanwhile may have been found as it was before. */
     private static final class Look {
@@ -48,7 +49,7 @@ final class PinValues {
     /** The value of one pin, from memory if it is remembered; null if there is no such pin. */
     byte[] get(Cid cid) throws IOException {
         synchronized (this) {
-            if (!isChanging && remembered.containsKey(cid)) {
+            if (!isChanging.test(cid) && remembered.containsKey(cid)) {
                 return remembered.get(cid);
             }
         }
@@ -73,10 +74,16 @@ final class PinValues {
     private synchronized void ended(Look look, List<Cid> cids, List<byte[]> values) {
         looking.remove(look);
         for (int i = 0; values != null && !look.allChanged && i < cids.size(); i++) {
-            byte[] value = values.get(i);
-            if (!look.changed.contains(cids.get(i)) && (value == null || value.length <= LONGEST)) {
-                remembered.put(cids.get(i), value);
+            if (!look.changed.contains(cids.get(i))) {
+                remember(cids.get(i), values.get(i));
             }
+        }
+    }
+
+    private void remember(Cid cid, byte[] value) {
+        remembered.remove(cid);
+        if (value == null || value.length <= LONGEST) {
+            remembered.put(cid, value);
         }
     }
 
@@ -99,21 +106,26 @@ final class PinValues {
         return values;
     }
 
-    /** To be called before pins are changed. Until {@link #changed} or {@link #allChanged}, every read goes to the store. */
-    synchronized void changing() {
-        isChanging = true;
+    /** Call this before these pins change. Until {@link #changed}, each read of one of them goes to the store. */
+    synchronized void changing(Set<Cid> cids) {
+        isChanging = cids::contains;
     }
 
-    /** To be called when these have been changed, before the next ones are. */
-    synchronized void changed(Collection<Cid> cids) {
-        isChanging = false;
-        cids.forEach(remembered::remove);
-        looking.forEach(l -> l.changed.addAll(cids));
+    /** Call this before any pin may change. Until {@link #allChanged}, each read goes to the store. */
+    synchronized void changing() {
+        isChanging = cid -> true;
+    }
+
+    /** Call this when the store has these values, and before the next change. A removed pin has the value null. */
+    synchronized void changed(Map<Cid, byte[]> values) {
+        isChanging = NONE;
+        values.forEach(this::remember);
+        looking.forEach(l -> l.changed.addAll(values.keySet()));
     }
 
     /** As {@link #changed}, for all there are. */
     synchronized void allChanged() {
-        isChanging = false;
+        isChanging = NONE;
         remembered.clear();
         looking.forEach(l -> l.allChanged = true);
     }

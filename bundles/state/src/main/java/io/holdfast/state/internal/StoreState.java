@@ -176,11 +176,11 @@ final class StoreState implements State, AutoCloseable {
                 digest.add(collected.batch(), sum);
                 Standing moved = now.moved(position, now.count() + collected.growth());
                 try (OrderedStore.Snapshot before = collected.leavesStaleKeys() ? store.snapshot() : null) {
-                    pins.changing();
+                    pins.changing(collected.values().keySet());
                     write(collected.batch(), records.isEmpty() ? moved : moved.withRecords(), sync);
                     feed.written(next);
                     digest.written(sum);
-                    pins.changed(collected.cids());
+                    pins.changed(collected.values());
                     collected.deleteStaleKeys(before, store);
                 }
             } catch (IOException e) {
