@@ -35,6 +35,8 @@ final class ReleaseBenchmark implements Benchmark {
                 ours.start(run, Distribution.get(), peers);
                 theirs.start(run, released, peers);
                 rounds(ours, theirs, run.scaled(WARM_UP_ROUNDS), CLIENTS, run.scaled(PINS_OF_A_ROUND));
+                // a single client takes other paths, which are compiled later
+                rounds(ours, theirs, run.scaled(WARM_UP_ROUNDS), 1, run.scaled(PINS_OF_ONE_CLIENT));
                 String who = peers == 1 ? "one peer, " : "3 peers, raft, ";
                 report(run, who + "1 client", rounds(ours, theirs, ROUNDS, 1, run.scaled(PINS_OF_ONE_CLIENT)));
                 report(run, who + CLIENTS + " clients", rounds(ours, theirs, ROUNDS, CLIENTS, run.scaled(PINS_OF_A_ROUND)));
