@@ -79,7 +79,9 @@ start_node() {
 
 stop_node() {
   # The README deletes the jar of the serving tracker, which deserves its warning.
-  if grep -E ' (WARN|ERROR) ' "$work/node.log" | grep -v 'tracker: durable .* serves instead of example'; then
+  # After its switch of connectors, a pin may fail until the transfer has brought its content (docs/transfers.md).
+  if grep -E ' (WARN|ERROR) ' "$work/node.log" |
+    grep -Ev -e 'tracker: durable .* serves instead of example' ${transferred:+-e "FailedPins: the pin of ($transferred) failed"}; then
     fail "the log has warnings"
   fi
   kill "$node"

@@ -25,4 +25,7 @@ added=$(sed -n 's/^added \(Qm.*\) kubo.txt$/\1/p' "$work/out")
 gives 'hello kubo' ipfs cat "$added"
 eventually is_copied http
 gives 'hello kubo' curl "http://127.0.0.1:8081/ipfs/$added"
-stop_node
+is_pinned() { curl "http://127.0.0.1:9094/pins/$1" | grep '"status":"pinned"'; }
+eventually is_pinned "$CID"
+eventually is_pinned "$added"
+transferred="$CID|$added" stop_node
