@@ -81,7 +81,7 @@ stop_node() {
   # The README deletes the jar of the serving tracker, which deserves its warning.
   # After its switch of connectors, a pin may fail until the transfer has brought its content (docs/transfers.md).
   if grep -E ' (WARN|ERROR) ' "$work/node.log" |
-    grep -Ev -e 'tracker: durable .* serves instead of example' ${transferred:+-e "FailedPins: the pin of ($transferred) failed"}; then
+    grep -Ev -e 'tracker: durable .* serves instead of example' ${transferred:+-e "FailedPins: the pin of ($transferred) failed: .*not found"}; then
     fail "the log has warnings"
   fi
   kill "$node"

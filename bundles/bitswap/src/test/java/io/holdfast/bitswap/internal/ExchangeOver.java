@@ -9,8 +9,12 @@ import io.holdfast.spi.host.Host;
 import io.holdfast.spi.host.ProtocolHandler;
 import io.holdfast.testkit.consensus.FakeConsensus;
 import io.holdfast.testkit.exchange.ExchangePeer;
+import io.holdfast.testkit.host.FakeHost;
+import io.holdfast.testkit.host.FakeNetwork;
+import io.holdfast.testkit.node.TestNode;
 import io.holdfast.testkit.parts.TestParts;
 import java.lang.annotation.Annotation;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
@@ -49,6 +53,12 @@ final class ExchangeOver implements ExchangePeer {
             }
         }, Map.of("service.id", 1L));
         handle.apply(MessageSender.PROTOCOL, bitswap);
+    }
+
+    /** Starts a new peer on this network. */
+    static ExchangeOver on(FakeNetwork network) {
+        FakeHost host = network.host(TestNode.generate(null, null));
+        return new ExchangeOver(host, (protocol, handler) -> host.handle(List.of(protocol), handler), host::stop);
     }
 
     /** The defaults, with this rate. */

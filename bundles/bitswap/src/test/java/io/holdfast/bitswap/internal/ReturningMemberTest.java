@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.model.Cid;
 import io.holdfast.spi.exchange.BlockSession;
 import io.holdfast.testkit.exchange.MapBlocks;
-import io.holdfast.testkit.host.FakeHost;
 import io.holdfast.testkit.host.FakeNetwork;
-import io.holdfast.testkit.node.TestNode;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -26,15 +24,10 @@ class ReturningMemberTest {
 
     private final FakeNetwork network = new FakeNetwork();
 
-    private ExchangeOver start() {
-        FakeHost host = network.host(TestNode.generate(null, null));
-        return new ExchangeOver(host, (protocol, handler) -> host.handle(List.of(protocol), handler), host::stop);
-    }
-
     @Test
     void aSessionGoesOnWhenItIsBack() {
-        ExchangeOver here = start();
-        ExchangeOver there = start();
+        ExchangeOver here = ExchangeOver.on(network);
+        ExchangeOver there = ExchangeOver.on(network);
         here.add(there.host().id());
         there.add(here.host().id());
         here.host().peerStore().add(there.host().id(), there.host().addresses(), Duration.ofHours(1));

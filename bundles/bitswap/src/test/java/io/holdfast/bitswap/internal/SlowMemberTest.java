@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.model.Cid;
 import io.holdfast.spi.exchange.BlockSession;
 import io.holdfast.testkit.exchange.MapBlocks;
-import io.holdfast.testkit.host.FakeHost;
 import io.holdfast.testkit.host.FakeNetwork;
-import io.holdfast.testkit.node.TestNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,18 +23,13 @@ class SlowMemberTest {
     private static final int BOUND_SECONDS = 25;
 
     private final FakeNetwork network = new FakeNetwork();
-    private final ExchangeOver here = start();
-    private final ExchangeOver slow = start();
-    private final ExchangeOver other = start();
+    private final ExchangeOver here = ExchangeOver.on(network);
+    private final ExchangeOver slow = ExchangeOver.on(network);
+    private final ExchangeOver other = ExchangeOver.on(network);
     private final MapBlocks content = new MapBlocks();
     private final Cid cid = content.put(1, 1000);
     private final CompletableFuture<Void> daemonAnswers = new CompletableFuture<>();
     private final MapBlocks got = new MapBlocks();
-
-    private ExchangeOver start() {
-        FakeHost host = network.host(TestNode.generate(null, null));
-        return new ExchangeOver(host, (protocol, handler) -> host.handle(List.of(protocol), handler), host::stop);
-    }
 
     @BeforeEach
     void connect() {
