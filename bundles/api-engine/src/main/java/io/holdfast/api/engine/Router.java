@@ -85,16 +85,17 @@ public final class Router {
 
     private void dispatch(Exchange x, String path) {
         String method = x.request.getMethod();
-        boolean wrongMethod = false;
         for (Route route : routes) {
-            boolean sameMethod = route.method.equals(method);
-            List<String> values = route.match(path);
-            if (sameMethod && values != null) {
+            List<String> values = route.method.equals(method) ? route.match(path) : null;
+            if (values != null) {
                 route.handler.handle(x, values);
                 return;
             }
+        }
+        boolean wrongMethod = false;
+        for (Route route : routes) {
             // a later route of this method takes the 405 back, whatever its path
-            wrongMethod = !sameMethod && (values != null || wrongMethod);
+            wrongMethod = !route.method.equals(method) && (wrongMethod || route.match(path) != null);
         }
         if (wrongMethod) {
             x.bare(HttpServletResponse.SC_METHOD_NOT_ALLOWED);

@@ -41,6 +41,11 @@ public final class Trash {
         return RecordView.read(state, records -> item(records, cid)).map(Item::removed);
     }
 
+    /** Whether a removal may have a {@link RemovedPin#replacedBy}. Much cheaper than {@link #find}. */
+    public static boolean mayHaveReplacements(State state) {
+        return RecordView.read(state, records -> records.get(ClaimKeys.head(TrashWriter.REPLACED)) != null);
+    }
+
     /** The claims that the CID had before its last removal. */
     public static Optional<Claims> claims(State state, Cid cid) {
         return RecordView.read(state, records -> item(records, cid)).map(Item::claims);

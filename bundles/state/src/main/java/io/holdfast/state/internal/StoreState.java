@@ -37,6 +37,7 @@ final class StoreState implements State, AutoCloseable {
 
     private final OrderedStore store;
     private final PinValues pins;
+    private final RecentRecords recent = new RecentRecords();
     private final ChangeFeed feed;
     private final KeptDigest digest = new KeptDigest();
     /** One scan at a time, because each corrects the sum that it began with. */
@@ -177,10 +178,12 @@ final class StoreState implements State, AutoCloseable {
                 Standing moved = now.moved(position, now.count() + collected.growth());
                 try (OrderedStore.Snapshot before = collected.leavesStaleKeys() ? store.snapshot() : null) {
                     pins.changing(collected.values().keySet());
+                    recent.changing(records.changes());
                     write(collected.batch(), records.isEmpty() ? moved : moved.withRecords(), sync);
                     feed.written(next);
                     digest.written(sum);
                     pins.changed(collected.values());
+                    recent.changed();
                     collected.deleteStaleKeys(before, store);
                 }
             } catch (IOException e) {
@@ -226,7 +229,7 @@ final class StoreState implements State, AutoCloseable {
     @Override
     public Optional<OrderedStore.Snapshot> records() {
         try {
-            return Optional.of(new StoredRecords(store.snapshot()));
+            return Optional.of(new StoredRecords(store, recent));
         } catch (IOException e) {
             throw internal("opening the records", e);
         }
@@ -278,8 +281,10 @@ final class StoreState implements State, AutoCloseable {
                 // first and durably: whatever a crash leaves of the pins is not taken for a pinset, see load()
                 store.write(new WriteBatch().delete(Keys.STANDING).put(Keys.CLEARING, Index.NOTHING), true);
                 pins.changing();
+                recent.changingAll();
                 empty();
                 pins.allChanged();
+                recent.changed();
                 standing = Standing.EMPTY;
                 digest.load(null, standing);
                 unstage();
@@ -449,8 +454,10 @@ final class StoreState implements State, AutoCloseable {
         try {
             feed.begin();
             pins.changing();
+            recent.changingAll();
             store.replace();
             pins.allChanged();
+            recent.changed();
             standing = load();
             index();
         } catch (IOException e) {
@@ -462,6 +469,7 @@ final class StoreState implements State, AutoCloseable {
     public void close() throws IOException {
         indexing.stop();
         pins.changing();
+        recent.changingAll();
         store.close();
     }
 

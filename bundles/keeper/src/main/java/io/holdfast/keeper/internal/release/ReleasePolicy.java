@@ -134,6 +134,10 @@ public final class ReleasePolicy {
     }
 
     private ReleaseDecision ofRemoved(Cid cid, @Nullable KeptCopy kept) {
+        if (kept == null && retention.get().isZero() && !peer.state().get(Trash::mayHaveReplacements)) {
+            // the trash cannot name a reason to keep it
+            return new ReleaseDecision.Release();
+        }
         RemovedPin removed = removed(cid);
         Cid next = removed == null ? null : removed.replacedBy();
         if (kept != null && kept.reason() == KeepReason.RETENTION) {
