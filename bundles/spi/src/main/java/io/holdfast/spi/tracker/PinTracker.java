@@ -18,7 +18,8 @@ import org.osgi.annotation.versioning.ConsumerType;
 
 /**
  * Makes the IPFS daemon beside this peer agree with the pinset, and knows the status of each pin on this peer. Never blocks a
- * caller. A {@link PinInfo} from here carries this peer's ID; its peer name and the daemon's ID are left empty for the core to fill.
+ * caller, except that {@link #track} and {@link #untrack} may wait briefly while the tracker's disk is far behind.
+ * A {@link PinInfo} from here carries this peer's ID; its peer name and the daemon's ID are left empty for the core to fill.
  *
  * <p>An operation of one kind on a CID cancels a running one of the other kind. A new tracker reads the State and the daemon when it
  * starts, as after a restart. Lists are in the order of the CIDs' bytes unless an implementation says otherwise.

@@ -258,6 +258,10 @@ final class ChangeReader {
         ChangeCursor to = lastEnd;
         lastEnd = tracker.state.get(State::lastChange).orElse(null);
         boolean known = to == null || read(to);
+        if (to != null && to.equals(lastEnd)) {
+            // all changes are read, so what is left would never be asked for
+            calls.clear();
+        }
         checkFeed();
         return known;
     }

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Checks the cluster while no fault is active and the clients pause. Garbage collection continues. */
 final class Audit {
     private static final int LOOK_PAUSE_MILLIS = 500;
     /** A block can move from a peer that a scan has not reached to one that it has passed. */
     private static final int SCANS = 3;
+    private static final Duration ADD_PROTECTION = Duration.ofMinutes(10);
     private static final Duration SCRUB_PAUSE = Duration.ofSeconds(5);
 
     private final Site site;
@@ -30,6 +32,7 @@ final class Audit {
     private final Random random;
     /** Items whose REST pin the pinset does not reveal. */
     private final Set<Item> ambiguous = new HashSet<>();
+    private List<Finding> postponed = List.of();
     private Instant nextScrub = Instant.MIN;
 
     Audit(Site site, Items items, Random random) {
@@ -52,13 +55,26 @@ final class Audit {
         for (Item item : items.all()) {
             complete(item, doubles);
         }
-        await(() -> {
-            hasten();
-            return new CopyCheck(site.peers(), items.all()).findings();
-        });
+        await(this::checkCopies);
         items.all().forEach(item -> item.settle(item.claims().promising(Depth.ALL)));
         await(this::unreadable);
-        items.dropUnclaimed();
+        items.dropUnclaimed(postponed.stream().map(Finding::item).toList());
+    }
+
+    /** Waits until the surplus blocks that {@link #run} has left to the next audit are gone. */
+    void awaitPostponed() throws InterruptedException {
+        if (!postponed.isEmpty()) {
+            Journal.log("waiting for the protection of an interrupted add to end");
+            await(() -> Stream.concat(checkCopies().stream(), postponed.stream()).toList(), ADD_PROTECTION.plus(Site.BOUND));
+        }
+    }
+
+    private List<Finding> checkCopies() throws IOException {
+        hasten();
+        CopyCheck check = new CopyCheck(site.peers(), items.all());
+        List<Finding> findings = check.findings();
+        postponed = check.postponed();
+        return findings;
     }
 
     private void resolveDoubts() throws InterruptedException {
@@ -155,9 +171,13 @@ final class Audit {
         eventually(what, Site.BOUND, () -> Outcome.of(call), Outcome::isAcknowledged);
     }
 
-    /** Looks until there are no findings, and reports the last ones if that takes too long. */
     private static void await(Eventually.Source<List<Finding>> look) throws InterruptedException {
-        Instant end = Instant.now().plus(Site.BOUND);
+        await(look, Site.BOUND);
+    }
+
+    /** Looks until there are no findings, and reports the last ones if that takes too long. */
+    private static void await(Eventually.Source<List<Finding>> look, Duration bound) throws InterruptedException {
+        Instant end = Instant.now().plus(bound);
         while (true) {
             List<Finding> findings;
             try {

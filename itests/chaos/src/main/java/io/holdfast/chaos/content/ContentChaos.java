@@ -64,7 +64,7 @@ public final class ContentChaos {
             }
             inject(order.remove(0), number);
         }
-        audit(false);
+        audit(false).awaitPostponed();
         workload.awaitProgress(0);
         workload.checkCoverage();
     }
@@ -85,11 +85,13 @@ public final class ContentChaos {
     }
 
     /** Leaves the clients paused. */
-    private void audit(boolean doubles) throws IOException, InterruptedException {
+    private Audit audit(boolean doubles) throws IOException, InterruptedException {
         workload.pause();
         Journal.log("audit of " + items.all().size() + " items");
-        new Audit(site, items, new Random(random.nextLong())).run(doubles);
-        Journal.log("the " + items.all().size() + " claimed items have their copies, and no more");
+        Audit audit = new Audit(site, items, new Random(random.nextLong()));
+        audit.run(doubles);
+        Journal.log("the audit has passed; " + items.all().size() + " items remain");
+        return audit;
     }
 
     private void end(boolean hasPassed) throws IOException {

@@ -22,6 +22,7 @@ final class CopyCheck {
     private final List<ContentPeer> peers;
     private final List<Item> items;
     private final List<Finding> findings = new ArrayList<>();
+    private final List<Finding> postponed = new ArrayList<>();
     private final Map<ContentPeer, Set<Block>> wantedBlocks = new HashMap<>();
     private final Map<ContentPeer, Set<String>> wantedPins = new HashMap<>();
 
@@ -49,13 +50,18 @@ final class CopyCheck {
         unexplained.values().forEach(pin -> findings.add(new Finding(null, "nobody claims the pin " + pin.json())));
         for (ContentPeer peer : peers) {
             Set<String> interrupted = interruptedAdds(peer);
-            checkBlocks(peer, blocksOf(interrupted, peer));
+            checkBlocks(peer, blocksOf(interrupted, peer), isAnyUnreadable(interrupted, peer) ? postponed : findings);
             checkPins(peer, interrupted);
             if (!Pinset.of(peer).pins().equals(pinset.pins())) {
                 findings.add(new Finding(null, "the pinsets of " + peer + " and " + peers.get(0) + " differ"));
             }
         }
         return findings;
+    }
+
+    /** The surplus blocks that a peer cannot collect before the protection of an interrupted add ends. Call {@link #findings} first. */
+    List<Finding> postponed() {
+        return postponed;
     }
 
     private void checkCoverage(Item item, List<Pinset.Part> parts) {
@@ -94,6 +100,15 @@ final class CopyCheck {
         return cids;
     }
 
+    /** If the embedded node cannot read the links of a pin, it keeps each block that may lie below them. */
+    private static boolean isAnyUnreadable(Set<String> pins, ContentPeer peer) throws IOException {
+        if (pins.isEmpty() || peer.hasKubo()) {
+            return false;
+        }
+        String report = Answers.json(peer.rest("POST", "/ipfs/gc?local=true")).toString();
+        return pins.stream().anyMatch(cid -> report.contains("of pin " + cid + " is missing or damaged"));
+    }
+
     /** The blocks of the items that these roots and shards cover on this peer. */
     private Set<Block> blocksOf(Set<String> cids, ContentPeer peer) throws IOException {
         Set<Block> covered = new HashSet<>();
@@ -107,7 +122,7 @@ final class CopyCheck {
         return covered;
     }
 
-    private void checkBlocks(ContentPeer peer, Set<Block> shielded) throws IOException {
+    private void checkBlocks(ContentPeer peer, Set<Block> shielded, List<Finding> surpluses) throws IOException {
         Set<Block> held = peer.held(items.stream().flatMap(item -> item.sample.blocks().stream()).toList());
         Set<Block> wanted = wantedBlocks.get(peer);
         for (Item item : items) {
@@ -118,7 +133,7 @@ final class CopyCheck {
                 findings.add(new Finding(item, peer + " lacks good copies of " + missing));
             }
             if (!surplus.isEmpty()) {
-                findings.add(new Finding(item, peer + " still holds " + surplus));
+                surpluses.add(new Finding(item, peer + " still holds " + surplus));
             }
         }
     }

@@ -66,8 +66,8 @@ final class Items {
         return Optional.empty();
     }
 
-    /** Forgets the items that nobody claims. Call it when their blocks are gone. */
-    void dropUnclaimed() {
-        all.removeIf(item -> !item.claims().isClaimed());
+    /** Forgets the items that nobody claims, except those whose blocks are not gone yet. */
+    void dropUnclaimed(List<Item> stillStored) {
+        all.removeIf(item -> !item.claims().isClaimed() && !stillStored.contains(item));
     }
 }

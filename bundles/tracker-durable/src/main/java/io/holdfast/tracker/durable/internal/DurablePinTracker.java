@@ -157,6 +157,24 @@ public final class DurablePinTracker extends QueueTracker {
     }
 
     @Override
+    public void track(Pin pin) {
+        awaitRoom();
+        super.track(pin);
+    }
+
+    @Override
+    public void untrack(Cid cid) {
+        awaitRoom();
+        super.untrack(cid);
+    }
+
+    private void awaitRoom() {
+        if (isOpen()) {
+            statuses.awaitRoom();
+        }
+    }
+
+    @Override
     public CompletionStage<Optional<Duration>> nextAttempt(Cid cid) {
         return CompletableFuture.supplyAsync(() -> Optional.ofNullable(isOpen() ? statuses.getTrouble(cid) : null)
                 .filter(entry -> entry.status().isError() && entry.due() != 0)

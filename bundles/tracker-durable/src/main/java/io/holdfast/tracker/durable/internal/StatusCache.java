@@ -48,6 +48,9 @@ final class StatusCache implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StatusCache.class);
     /** So many changes are not made to wait for more. */
     private static final int MANY = 2048;
+    /** Beyond this many unwritten changes, {@link #awaitRoom} waits. */
+    static final int MAX_QUEUED = 4 * MANY;
+    private static final long MAX_WAIT_MS = 100;
     private static final long LAG_MS = 100;
     private static final long SHORT_LAG_MS = 5;
     private static final long SYNC_MS = 1000;
@@ -101,6 +104,18 @@ final class StatusCache implements AutoCloseable {
         urgent |= hurry;
         if (hurry || queued.size() == 1 || queued.size() == MANY) {
             notifyAll();
+        }
+    }
+
+    /** Waits briefly if the writer is far behind, so that changes cannot fill the heap. Call this without the lock of the operations. */
+    synchronized void awaitRoom() {
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MAX_WAIT_MS);
+        try {
+            while (queued.size() >= MAX_QUEUED && !closed && System.nanoTime() - end < 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -296,6 +311,9 @@ final class StatusCache implements AutoCloseable {
                 queuedWritten = new CompletableFuture<>();
                 urgent = false;
                 awaited = false;
+                if (changes.size() >= MAX_QUEUED) {
+                    notifyAll();
+                }
             }
             try {
                 if (sync || !changes.isEmpty()) {
