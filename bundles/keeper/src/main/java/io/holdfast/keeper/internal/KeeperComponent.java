@@ -37,6 +37,8 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 public final class KeeperComponent {
 
     private static final long ROOM_FOR_STORE = 32 << 20;
+    /** Always this one: each variant has its own folder, so another would lack the kept copies and the protection of running adds. */
+    private static final String STORES = "(" + Parts.VARIANT + "=mvstore)";
 
     private final BundleContext context;
     private final Keeper.Setup setup;
@@ -52,8 +54,8 @@ public final class KeeperComponent {
     private @Nullable Keeper keeper;
 
     @Activate
-    public KeeperComponent(BundleContext context, @Reference Node node, @Reference Parts parts, @Reference OrderedStores stores,
-            KeeperConfig.Keys keys) {
+    public KeeperComponent(BundleContext context, @Reference Node node, @Reference Parts parts,
+            @Reference(target = STORES) OrderedStores stores, KeeperConfig.Keys keys) {
         this.context = context;
         this.config = KeeperConfig.of(keys);
         this.setup = new Keeper.Setup(node.id(), parts, stores, rpc::get, events, () -> config, thread, Clock.systemUTC(),

@@ -4,6 +4,7 @@ import static io.holdfast.keeper.internal.TestCluster.cid;
 import static io.holdfast.keeper.internal.TestCluster.pin;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinMode;
@@ -50,6 +51,15 @@ class ReleaseTest {
         a.hold(X);
         a.unpin(X);
         assertThat(a.holds(X)).isFalse();
+    }
+
+    @Test
+    void theTrackerMayForgetAKeptCopyOnlyWhenItsRecordIsDurable() {
+        a.hold(X);
+        cluster.commit(PinChange.put(pin(X, b)));
+        a.stores.breakSyncs();
+        assertThatThrownBy(() -> a.unpin(X)).hasMessageContaining("no space left on device");
+        assertThat(a.holds(X)).isTrue();
     }
 
     @Test

@@ -17,15 +17,22 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class MapStores implements OrderedStores {
     private final Map<String, ConcurrentSkipListMap<byte[], byte[]>> stores = new ConcurrentHashMap<>();
     private volatile boolean broken;
+    private volatile boolean syncsFail;
 
     /** From now on every write fails. */
     public void breakDown() {
         broken = true;
     }
 
+    /** From now on writes seem to succeed, until one asks for a sync. */
+    public void breakSyncs() {
+        syncsFail = true;
+    }
+
     /** Stores opened from now on take writes again. */
     public void repair() {
         broken = false;
+        syncsFail = false;
     }
 
     /** A copy of what was written until now, as after the end of the process. */
@@ -69,7 +76,7 @@ public final class MapStores implements OrderedStores {
 
         @Override
         public void write(WriteBatch batch, boolean sync) throws IOException {
-            failed |= broken;
+            failed |= broken || (sync && syncsFail);
             if (failed) {
                 throw new IOException("no space left on device");
             }

@@ -44,6 +44,9 @@ class KeptCopiesIT {
             first.start();
             first.sees(first, second);
             assertThat(asked.get("/copies/kept").body()).contains(cid, first.id);
+            restartKeeper(first.node());
+            eventually("the new keeper has the record", BOUND, () -> asked.get("/copies/kept").body(), text -> text.contains(cid));
+            assertThat(first.node().data().resolve("copies").toFile().list()).containsExactly("mvstore");
             assertThat(asked.post("/ipfs/gc").statusCode()).isEqualTo(200);
             assertThat(asked.post("/pins/" + cid + "/verify?peer=" + first.id).body()).contains("\"size\":500", "\"damage\":\"\"");
 
@@ -60,6 +63,13 @@ class KeptCopiesIT {
             removal.join();
             second.sees(second);
         }
+    }
+
+    private static void restartKeeper(RunningNode node) throws Exception {
+        String id = Pattern.compile("(\\d+)\\|[^\\n]*io.holdfast.keeper ").matcher(node.exec("felix:lb -s")).results().findFirst()
+                .orElseThrow().group(1);
+        node.exec("felix:stop " + id);
+        node.exec("felix:start " + id);
     }
 
     /** The other peer has no room for it. */

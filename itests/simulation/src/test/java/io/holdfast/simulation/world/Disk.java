@@ -75,7 +75,8 @@ public final class Disk {
             public OrderedStore open(String name) {
                 // a State that fails stops the consensus, which the log models as a follower that applies nothing
                 BooleanSupplier fails = () -> isFull && !name.equals("state");
-                return new SimulatedStore(process + "/" + name, stores.computeIfAbsent(name, n -> new StoreFiles()), process, fails);
+                return new SimulatedStore(process + "/" + name, stores.computeIfAbsent(name, n -> new StoreFiles()), process, fails,
+                        name.equals("copies") && loop.chance(0.5));
             }
         };
     }

@@ -20,12 +20,16 @@ final class SimulatedStore implements OrderedStore {
     private final Disk.StoreFiles files;
     private final SimulatedProcess owner;
     private final BooleanSupplier isDiskFull;
+    private final boolean buffersWrites;
     private NavigableMap<byte[], byte[]> contents;
     /** Whether a snapshot may still read {@link #contents}. */
     private boolean isShared;
+    private boolean hasLostWrite;
     private boolean hasFailed;
 
-    SimulatedStore(String id, Disk.StoreFiles files, SimulatedProcess owner, BooleanSupplier isDiskFull) {
+    /** @param buffersWrites whether it notices a full disk only at the next sync, as MVStore can */
+    SimulatedStore(String id, Disk.StoreFiles files, SimulatedProcess owner, BooleanSupplier isDiskFull, boolean buffersWrites) {
+        this.buffersWrites = buffersWrites;
         this.id = id;
         this.files = files;
         this.owner = owner;
@@ -45,7 +49,8 @@ final class SimulatedStore implements OrderedStore {
 
     @Override
     public void write(WriteBatch batch, boolean sync) throws IOException {
-        hasFailed |= isDiskFull.getAsBoolean();
+        hasLostWrite |= isDiskFull.getAsBoolean();
+        hasFailed |= hasLostWrite && (sync || !buffersWrites);
         if (hasFailed) {
             throw new IOException(id + ": no space left on device");
         }
@@ -53,7 +58,7 @@ final class SimulatedStore implements OrderedStore {
         isShared = false;
         Disk.apply(batch.changes(), contents);
         // a process that was killed in the middle of a task finishes it without any effect
-        if (owner.isAlive()) {
+        if (owner.isAlive() && !hasLostWrite) {
             files.write(List.copyOf(batch.changes()), sync);
         }
     }

@@ -79,13 +79,19 @@ public final class ConnectorGate implements ConnectorGuard {
                 return unpin.thenRun(() -> forget(cid));
             }
         }
-        return KeeperPeer.holds(daemon, cid).thenAcceptAsync(isHeld -> {
+        return KeeperPeer.holds(daemon, cid).thenComposeAsync(isHeld -> {
             if (isHeld) {
-                queue.keep(cid);
-            } else {
-                forget(cid);
+                return keep(cid);
             }
+            forget(cid);
+            return completedFuture(null);
         }, loop);
+    }
+
+    /** The tracker forgets the CID next, so the record must be durable. The sync is a task of its own, which several unpins can share. */
+    private CompletableFuture<Void> keep(Cid cid) {
+        queue.keep(cid);
+        return CompletableFuture.runAsync(store::sync, loop);
     }
 
     private void forget(Cid cid) {

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The keeper's ordered store. A damaged one is set aside, which loses no content: kept copies stay on the daemon until the scrub finds
- * them. After a failed write it can still be read, until {@link #maintain} opens it again. Thread-safe. Calls throw
+ * The keeper's ordered store. A damaged one is set aside, which loses no content: kept copies stay on the daemon. After a failed write
+ * it can still be read, until {@link #maintain} opens it again. Thread-safe. Calls throw
  * {@link ClusterException.Internal} if the store fails.
  */
 @NullMarked
@@ -59,7 +59,8 @@ public final class CopyDatabase implements AutoCloseable {
         try {
             return stores.open(NAME);
         } catch (DamagedStoreException e) {
-            LOG.warn("{}. It was moved to {}. The next scrub finds kept and damaged copies again", e.getMessage(), e.setAside());
+            LOG.warn("{}. It was moved to {}. The next scrub finds kept and damaged copies again, but not those of removed pins",
+                    e.getMessage(), e.setAside());
             return stores.open(NAME);
         }
     }
