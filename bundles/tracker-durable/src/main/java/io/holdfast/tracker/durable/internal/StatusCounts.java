@@ -17,6 +17,7 @@ final class StatusCounts {
 
     private final AtomicLongArray counts = new AtomicLongArray(ALL.length);
     private OrderedStore.Snapshot picture;
+    private volatile boolean isCounted;
 
     /** Takes the picture over; {@link #moved} is to be told of all that is written after it. */
     StatusCounts(OrderedStore.Snapshot picture) {
@@ -24,13 +25,22 @@ final class StatusCounts {
     }
 
     /** An entry was replaced; null = there was none, there is none. */
-    void moved(StoredStatus from, StoredStatus to) {
+    void moved(TrackerStatus from, StoredStatus to) {
         if (from != null) {
-            counts.decrementAndGet(from.status().ordinal());
+            counts.decrementAndGet(from.ordinal());
         }
         if (to != null) {
             counts.incrementAndGet(to.status().ordinal());
         }
+    }
+
+    /** Whether fewer than this many entries are known to be not steady. False before the first count. */
+    boolean hasFewerTroubles(long limit) {
+        long troubles = 0;
+        for (TrackerStatus status : ALL) {
+            troubles += status == TrackerStatus.PINNED ? 0 : counts.get(status.ordinal());
+        }
+        return isCounted && troubles < limit;
     }
 
     /** Counts what is in the picture, if that has not been done; others wait for it. */
@@ -41,6 +51,7 @@ final class StatusCounts {
             for (int i = 0; i < found.length; i++) {
                 counts.addAndGet(i, found[i]);
             }
+            isCounted = true;
             close();
         }
         Map<TrackerStatus, Long> out = new EnumMap<>(TrackerStatus.class);

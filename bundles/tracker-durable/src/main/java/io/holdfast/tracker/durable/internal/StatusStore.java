@@ -1,6 +1,7 @@
 package io.holdfast.tracker.durable.internal;
 
 import io.holdfast.model.Cid;
+import io.holdfast.model.TrackerStatus;
 import io.holdfast.spi.store.DamagedStoreException;
 import io.holdfast.spi.store.OrderedStore;
 import io.holdfast.spi.store.OrderedStores;
@@ -47,6 +48,7 @@ final class StatusStore {
     private boolean closed;
     // null = nobody has asked; only while nothing is written
     private StatusCounts tally;
+    private final TroubleIndex troubles = new TroubleIndex();
 
     StatusStore(OrderedStores stores) throws IOException {
         this.stores = stores;
@@ -171,19 +173,37 @@ final class StatusStore {
 
     /** @param sync whether this, and all before it, is to outlive a kill and a power cut; not every store does so otherwise */
     void write(Map<Cid, Change> changes, boolean sync) throws IOException {
+        if (!troubles.isLoaded() && tally != null && tally.hasFewerTroubles(TroubleIndex.MAX_LOADED)) {
+            List<Item> all = after(null, TroubleIndex.MAX_LOADED, true);
+            if (all.size() < TroubleIndex.MAX_LOADED) {
+                troubles.load(all);
+            }
+        }
         WriteBatch batch = new WriteBatch();
         changes.forEach((cid, change) -> add(batch, cid, change));
-        Map<Cid, StoredStatus> before = new HashMap<>();
+        Map<Cid, TrackerStatus> before = new HashMap<>();
         if (tally != null) {
             for (Cid cid : changes.keySet()) {
-                before.put(cid, get(cid));
+                before.put(cid, status(cid));
             }
         }
         store().write(batch, sync);
+        changes.forEach((cid, change) -> troubles.written(cid, change.entry()));
         planned(changes.values());
         if (tally != null) {
             changes.forEach((cid, change) -> tally.moved(before.get(cid), change.entry()));
         }
+    }
+
+    /** Null if the CID has no entry. */
+    private TrackerStatus status(Cid cid) throws IOException {
+        TrackerStatus trouble = troubles.get(cid);
+        if (trouble != null) {
+            return trouble;
+        }
+        byte[] value = troubles.mayHave(cid) ? store().get(key(TROUBLE, cid)) : null;
+        value = value != null ? value : store().get(key(STEADY, cid));
+        return value == null ? null : StoredStatus.status(value);
     }
 
     private void planned(Collection<Change> changes) {
@@ -216,7 +236,7 @@ final class StatusStore {
         }
     }
 
-    private static void add(WriteBatch batch, Cid cid, Change change) {
+    private void add(WriteBatch batch, Cid cid, Change change) {
         StoredStatus entry = change.entry();
         byte[] steady = key(STEADY, cid);
         byte[] trouble = key(TROUBLE, cid);
@@ -226,7 +246,7 @@ final class StatusStore {
         if (entry == null) {
             batch.delete(steady);
         }
-        if (entry == null || entry.isSteady()) {
+        if ((entry == null || entry.isSteady()) && troubles.mayHave(cid)) {
             batch.delete(trouble);
         }
         if (entry != null) {
@@ -240,6 +260,7 @@ final class StatusStore {
     /** A store that failed takes writes again at the earliest when it was opened again. */
     void reopen(boolean empty) throws IOException {
         forgetTally();
+        troubles.drop();
         OrderedStore old = store;
         store = null;
         if (old != null) {
