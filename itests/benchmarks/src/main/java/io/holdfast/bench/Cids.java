@@ -2,6 +2,7 @@ package io.holdfast.bench;
 
 import io.holdfast.model.Cid;
 import java.nio.charset.StandardCharsets;
+import java.util.function.BiConsumer;
 
 /** CIDs without end, made beforehand: their making must not cost the clients time. */
 final class Cids {
@@ -13,9 +14,16 @@ final class Cids {
     }
 
     String[] take(int n) {
+        return take(n, (cid, content) -> {});
+    }
+
+    /** @param blocks gets each CID with its content */
+    String[] take(int n, BiConsumer<String, String> blocks) {
         String[] cids = new String[n];
         for (int i = 0; i < n; i++) {
-            cids[i] = Cid.ofRaw((seed + next++).getBytes(StandardCharsets.US_ASCII)).toString();
+            String content = seed + next++;
+            cids[i] = Cid.ofRaw(content.getBytes(StandardCharsets.US_ASCII)).toString();
+            blocks.accept(cids[i], content);
         }
         return cids;
     }

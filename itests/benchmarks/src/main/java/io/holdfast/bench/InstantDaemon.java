@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -32,6 +33,7 @@ final class InstantDaemon implements AutoCloseable {
     private final AtomicLong pinned = new AtomicLong();
     private final AtomicLong unpinned = new AtomicLong();
     private final Set<String> list = ConcurrentHashMap.newKeySet();
+    private final Map<String, String> blocks = new ConcurrentHashMap<>();
     /** What it lists instead; null = there is none. */
     private final Path file;
     private volatile CountDownLatch held = new CountDownLatch(0);
@@ -55,6 +57,11 @@ final class InstantDaemon implements AutoCloseable {
 
     String multiaddress() {
         return "/ip4/127.0.0.1/tcp/" + server.getLocalPort();
+    }
+
+    /** Serves this block from now on. Its content must be ASCII. */
+    void store(String cid, String content) {
+        blocks.put(cid, content);
     }
 
     void hold() {
@@ -171,6 +178,9 @@ final class InstantDaemon implements AutoCloseable {
                 unpinned.incrementAndGet();
             }
             return bytes("200 OK", "{\"Pins\":[\"" + cid(target) + "\"]}\n");
+        }
+        if (target.startsWith("/api/v0/block/get")) {
+            return bytes("200 OK", blocks.getOrDefault(cid(target), ""));
         }
         if (target.startsWith("/api/v0/id")) {
             return bytes("200 OK", "{\"ID\":\"12D3KooWJsAJp8TfhdGfJkgrLZ2no9LkiVssVTUfa1F38yJAScmP\",\"Addresses\":[]}");

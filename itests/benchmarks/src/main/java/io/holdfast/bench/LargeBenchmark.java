@@ -61,7 +61,8 @@ final class LargeBenchmark implements Benchmark {
         int port = Ports.free();
         URI rest = URI.create("http://127.0.0.1:" + port);
         Map<String, String> env = ClassArchives.made().with(Map.of("HOLDFAST_USE_IPFS", "http", "CLUSTER_RESTAPI_HTTPLISTENMULTIADDRESS",
-                "/ip4/127.0.0.1/tcp/" + port, "CLUSTER_IPFSHTTP_NODEMULTIADDRESS", daemon.multiaddress()));
+                "/ip4/127.0.0.1/tcp/" + port, "CLUSTER_IPFSHTTP_NODEMULTIADDRESS", daemon.multiaddress(),
+                "HOLDFAST_KEEPER_SCRUBINTERVAL", "0s"));
         Listing allocations;
         Listing listed;
         try (RunningNode node = Distribution.get().launch(data, env)) {

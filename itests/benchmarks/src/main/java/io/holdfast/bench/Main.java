@@ -30,6 +30,7 @@ public final class Main {
         all.put("drain", new DrainBenchmark());
         all.put("bulk", new BulkBenchmark());
         all.put("large", new LargeBenchmark());
+        all.put("memory", new MemoryBenchmark());
         all.put("move", new MoveBenchmark());
         all.put("add", new AddBenchmark());
         all.put("files", new FilesBenchmark());
