@@ -100,9 +100,14 @@ final class CopyCheck {
         return cids;
     }
 
-    /** If the embedded node cannot read the links of a pin, it keeps each block that may lie below them. */
+    /** If a pin's links cannot be read, the embedded node keeps each block that may lie below them, and kubo collects nothing. */
     private static boolean isAnyUnreadable(Set<String> pins, ContentPeer peer) throws IOException {
         if (pins.isEmpty() || peer.hasKubo()) {
+            for (String cid : pins) {
+                if (!peer.readLocalBlock(cid).isOk()) {
+                    return true;
+                }
+            }
             return false;
         }
         String report = Answers.json(peer.rest("POST", "/ipfs/gc?local=true")).toString();
