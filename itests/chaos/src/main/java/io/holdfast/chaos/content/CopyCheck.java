@@ -102,16 +102,21 @@ final class CopyCheck {
 
     /** If a pin's links cannot be read, the embedded node keeps each block that may lie below them, and kubo collects nothing. */
     private static boolean isAnyUnreadable(Set<String> pins, ContentPeer peer) throws IOException {
-        if (pins.isEmpty() || peer.hasKubo()) {
-            for (String cid : pins) {
-                if (!peer.readLocalBlock(cid).isOk()) {
-                    return true;
-                }
+        for (String cid : pins) {
+            if (peer.hasKubo() ? isPinnedWithoutRoot(cid, peer) : isReportedByCollection(cid, peer)) {
+                return true;
             }
-            return false;
         }
-        String report = Answers.json(peer.rest("POST", "/ipfs/gc?local=true")).toString();
-        return pins.stream().anyMatch(cid -> report.contains("of pin " + cid + " is missing or damaged"));
+        return false;
+    }
+
+    private static boolean isPinnedWithoutRoot(String cid, ContentPeer peer) throws IOException {
+        return !peer.readLocalBlock(cid).isOk() && Answers.json(peer.kubo().call("pin/ls?stream=true&type=recursive")).stream()
+                .anyMatch(pin -> pin.path("Cid").asText().equals(cid));
+    }
+
+    private static boolean isReportedByCollection(String cid, ContentPeer peer) throws IOException {
+        return Answers.json(peer.rest("POST", "/ipfs/gc?local=true")).toString().contains("of pin " + cid + " is missing or damaged");
     }
 
     /** The blocks of the items that these roots and shards cover on this peer. */

@@ -34,7 +34,7 @@ final class StatusCounts {
         }
     }
 
-    /** Whether fewer than this many entries are known to be not steady. False before the first count. */
+    /** Whether fewer than this many entries have another status than pinned. False before the first count. */
     boolean hasFewerTroubles(long limit) {
         long troubles = 0;
         for (TrackerStatus status : ALL) {
