@@ -258,10 +258,15 @@ public final class DurablePinTracker extends QueueTracker {
                 });
     }
 
+    /** The ID of the daemon that the stored statuses describe, or null if it is not known yet. */
+    String comparedDaemon() {
+        return statuses.bookmarks().daemon();
+    }
+
     /** Another daemon than the last one need not have what the store says: it is compared at once. */
     private void checkDaemon() {
         ipfs.call(IpfsConnector::id).thenAccept(answer -> {
-            String last = statuses.bookmarks().daemon();
+            String last = comparedDaemon();
             if (answer.id() == null || answer.id().toString().equals(last)) {
                 return;
             }

@@ -234,6 +234,7 @@ class ChangeReaderTest {
     void anotherDaemonGetsWhatItLacks() {
         fix.ipfs.identity(PinTrackerFixture.SELF);
         get(tracker.reconcile());
+        until("the first daemon is recorded", () -> PinTrackerFixture.SELF.toString().equals(tracker.comparedDaemon()));
         tracker.close();
         FakeIpfsConnector other = new FakeIpfsConnector();
         other.identity(OTHER);
@@ -242,6 +243,11 @@ class ChangeReaderTest {
         until("pinned there", () -> {
             fix.time.advance(LOOK);
             return other.pinned().size() == PINS;
+        });
+        // the last pin can arrive before the sweep ends, and the next tracker repeats an unfinished sweep
+        until("the other daemon is recorded", () -> {
+            fix.time.advance(LOOK);
+            return OTHER.toString().equals(tracker.comparedDaemon());
         });
         long lists = other.listCalls();
         tracker.close();
