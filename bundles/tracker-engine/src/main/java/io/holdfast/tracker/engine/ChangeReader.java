@@ -40,8 +40,8 @@ final class ChangeReader {
     private static final int PIECE = 1024;
     private static final int PINS_AT_ONCE = 16;
     private static final long LOOK_MILLIS = 1000;
-    /** So many calls are noted; more are looked up. */
-    private static final int MOST_CALLS = 100_000;
+    /** About 4 MB of heap, and two seconds of single pins at full speed. Beyond it, the reader looks the changes up in the State. */
+    private static final int MOST_CALLS = 32_768;
 
     private final QueueTracker tracker;
     private final PinReconciler reconciler;

@@ -25,6 +25,8 @@ final class AllowedHosts {
 
     private final List<String> names;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
+    /** Most requests name the same host, and need no pattern then. */
+    private volatile String lastAllowed = "localhost";
 
     /** @param names empty = all pass, and the first unknown one is logged */
     AllowedHosts(List<String> names) {
@@ -37,13 +39,24 @@ final class AllowedHosts {
 
     boolean passes(HttpServletRequest request) {
         String host = normal(request.getServerName());
-        if (ALWAYS.matcher(host).matches() || names.stream().anyMatch(name -> Cors.fits(name, host)) || !isLoopback(request)) {
+        if (isAllowed(host) || !isLoopback(request)) {
             return true;
         }
         if (names.isEmpty() && !hasWarned.getAndSet(true)) {
             LOG.warn("a request on loopback names the host '{}': list this node's names in {} to refuse all others", host, KEY);
         }
         return names.isEmpty();
+    }
+
+    private boolean isAllowed(String host) {
+        if (host.equals(lastAllowed)) {
+            return true;
+        }
+        boolean isAllowed = ALWAYS.matcher(host).matches() || names.stream().anyMatch(name -> Cors.fits(name, host));
+        if (isAllowed) {
+            lastAllowed = host;
+        }
+        return isAllowed;
     }
 
     /** No browser reaches a Unix socket or a libp2p stream. */
