@@ -47,6 +47,17 @@ class ReleaseTest {
     }
 
     @Test
+    void aKeptCopyIsPinnedAgainIfTheDaemonLosesOnlyItsPin() {
+        moveFromA(b);
+        a.daemon.unpin(cid(X)).join();
+        cluster.pass(A_WHILE.multipliedBy(3));
+        assertThat(a.holds(X)).isTrue();
+        b.hold(X);
+        cluster.pass(A_WHILE.multipliedBy(6));
+        assertThat(a.holds(X)).isFalse();
+    }
+
+    @Test
     void aRemovedPinReachesTheDaemonAtOnce() {
         a.hold(X);
         a.unpin(X);

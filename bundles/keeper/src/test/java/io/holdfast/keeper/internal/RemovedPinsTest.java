@@ -133,6 +133,16 @@ class RemovedPinsTest {
         assertThat(a.daemon.pinned()).isEmpty();
     }
 
+    @Test
+    void aRetainedCopyIsPinnedAgainIfTheDaemonLosesOnlyItsPin() {
+        cluster.config = new KeeperConfig(Duration.ZERO, 0, Duration.ofDays(1));
+        remove("x");
+        cluster.pass(A_WHILE);
+        a.daemon.unpin(cid("x")).join();
+        cluster.pass(Duration.ofMinutes(61));
+        assertThat(a.holds("x")).isTrue();
+    }
+
     private void remove(String text) {
         commit(new ClaimChange.Remove(cid(text), cluster.time.instant()));
         a.unpin(text);

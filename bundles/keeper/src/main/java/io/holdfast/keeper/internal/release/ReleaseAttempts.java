@@ -13,12 +13,14 @@ import io.holdfast.keeper.internal.store.LastVerification;
 import io.holdfast.keeper.internal.verify.CopyVerifier;
 import io.holdfast.model.Cid;
 import io.holdfast.model.ClusterException;
+import io.holdfast.model.Pin;
 import io.holdfast.spi.consensus.Consensus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -108,10 +110,39 @@ public final class ReleaseAttempts {
                 return prove(prove);
             }
             if (verdict instanceof ReleaseDecision.Wait wait) {
-                return wait.reason() == KeepReason.ADD && isOverdue() ? endAbandonedAdds()
-                        : completedFuture(postpone(wait.reason(), wait.detail(), wait.until()));
+                return wait.reason() == KeepReason.ADD && isOverdue() ? endAbandonedAdds() : await(wait);
             }
             return verdict instanceof ReleaseDecision.Needed ? completedFuture(save(null)) : unpin();
+        }
+
+        private CompletionStage<Boolean> await(ReleaseDecision.Wait wait) {
+            postpone(wait.reason(), wait.detail(), wait.until());
+            return wait.reason() == KeepReason.RETENTION ? keepPinned() : completedFuture(false);
+        }
+
+        private CompletionStage<Boolean> keepPinned() {
+            // a daemon that does not answer may hold the last copy
+            return peer.daemon(daemon -> KeeperPeer.holds(daemon, cid)).exceptionally(e -> true)
+                    .thenComposeAsync(isHeld -> isHeld ? completedFuture(false) : pinAgain(), loop);
+        }
+
+        /** A daemon can lose its pins and keep its blocks, and no tracker pins a kept copy. The copy is gone only if a block is missing. */
+        private CompletionStage<Boolean> pinAgain() {
+            if (!watch.isValid()) {
+                return completedFuture(false);
+            }
+            Pin pin = policy.lastPin(cid);
+            return peer.longCall(daemon -> daemon.pinStored(pin, blocks -> {}).orTimeout(MAX_WAIT, TimeUnit.MILLISECONDS))
+                    .handleAsync((done, e) -> {
+                        if (e != null && ClusterException.of(e) instanceof ClusterException.NotFound) {
+                            return gone();
+                        }
+                        if (store.kept().get(cid) == null) {
+                            // an operator has released it meanwhile, and nothing else would remove the new pin
+                            store.kept().set(cid, KeptCopy.dueNow(null, loop.now()));
+                        }
+                        return false;
+                    }, loop);
         }
 
         private boolean isOverdue() {
@@ -140,13 +171,11 @@ public final class ReleaseAttempts {
             if (kept.reason() == KeepReason.UNDECIDED) {
                 loop.attempt(() -> save(kept.because(demand.reason(), explain(demand, "they are being checked"), loop.now())));
             }
-            // a daemon that does not answer may hold the last copy
-            return peer.daemon(daemon -> KeeperPeer.holds(daemon, cid)).exceptionally(e -> true).thenComposeAsync(isHeld -> {
-                if (!isHeld) {
-                    return completedFuture(gone());
-                }
-                return proofs.collect(demand).thenComposeAsync(lack -> lack.isEmpty() ? proven(demand) : unproven(demand, lack), loop);
-            }, loop);
+            return keepPinned().thenComposeAsync(isGone -> isGone ? completedFuture(true) : collectProofs(demand), loop);
+        }
+
+        private CompletionStage<Boolean> collectProofs(ReleaseDecision.Prove demand) {
+            return proofs.collect(demand).thenComposeAsync(lack -> lack.isEmpty() ? proven(demand) : unproven(demand, lack), loop);
         }
 
         /** If another peer has failed to fetch the content, this copy may be the cause. It is then verified, once for each wait. */

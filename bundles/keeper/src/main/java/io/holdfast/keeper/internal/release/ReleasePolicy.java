@@ -135,7 +135,7 @@ public final class ReleasePolicy {
 
     private ReleaseDecision ofRemoved(Cid cid, @Nullable KeptCopy kept) {
         if (kept == null && retention.get().isZero() && !peer.state().get(Trash::mayHaveReplacements)) {
-            // the trash cannot name a reason to keep it
+            // retention is off and no pin was replaced, so skip the trash lookup
             return new ReleaseDecision.Release();
         }
         RemovedPin removed = removed(cid);
@@ -188,6 +188,16 @@ public final class ReleasePolicy {
         Instant end = removed.removedAt().plus(time);
         return new ReleaseDecision.Wait(KeepReason.RETENTION, "its pin is in the trash, and its blocks stay until " + end,
                 end.toEpochMilli());
+    }
+
+    /** The pin that says which blocks the kept copy has: that of the pinset, else that of the trash, else a recursive one. */
+    Pin lastPin(Cid cid) {
+        Pin pin = peer.pin(cid);
+        if (pin != null) {
+            return pin;
+        }
+        RemovedPin removed = removed(cid);
+        return removed == null ? Pin.of(cid) : KeeperPeer.slim(removed.pin());
     }
 
     private @Nullable RemovedPin removed(Cid cid) {
