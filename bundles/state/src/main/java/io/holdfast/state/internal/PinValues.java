@@ -14,13 +14,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The pins of a store as they lie there. Who judges a change looks at what is there first, and the change needs the same a moment later: so
- * what was found or written last is remembered. Thread-safe.
+ * Caches the encoded pins that were last read or written, because the validation of a change and its write read the same pins.
+ * Thread-safe.
  */
 final class PinValues {
     /** More than are on their way through a consensus at a time. */
     private static final int MOST = 8192;
-    /** Bytes; longer values are not remembered. */
+    /** Bytes; longer values and longer CIDs are not remembered. */
     private static final int LONGEST = 512;
     private static final Predicate<Cid> NONE = cid -> false;
 
@@ -53,15 +53,19 @@ final class PinValues {
                 return remembered.get(cid);
             }
         }
-        return get(List.of(cid)).get(0);
+        Look look = begin();
+        List<byte[]> values = null;
+        try {
+            values = Collections.singletonList(store.get(Keys.pin(cid)));
+            return values.get(0);
+        } finally {
+            ended(look, List.of(cid), values);
+        }
     }
 
     /** What is there under each of these, null = nothing. */
     List<byte[]> get(List<Cid> cids) throws IOException {
-        Look look = new Look();
-        synchronized (this) {
-            looking.add(look);
-        }
+        Look look = begin();
         List<byte[]> values = null;
         try {
             values = store.get(cids.stream().map(Keys::pin).toList());
@@ -69,6 +73,12 @@ final class PinValues {
         } finally {
             ended(look, cids, values);
         }
+    }
+
+    private synchronized Look begin() {
+        Look look = new Look();
+        looking.add(look);
+        return look;
     }
 
     private synchronized void ended(Look look, List<Cid> cids, List<byte[]> values) {
@@ -82,7 +92,7 @@ final class PinValues {
 
     private void remember(Cid cid, byte[] value) {
         remembered.remove(cid);
-        if (value == null || value.length <= LONGEST) {
+        if (cid.size() <= LONGEST && (value == null || value.length <= LONGEST)) {
             remembered.put(cid, value);
         }
     }

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Remembers the records that were read last, and the ranges that were found empty. Each unpin reads the same few. Thread-safe.
  *
- * <p>Writes are numbered. A fact carries the number from which it holds, and is changed before the store is. So it also holds in each
- * snapshot that has that write.
+ * <p>Each entry has the number of the write since which it is valid. A write updates the cache before the store. A snapshot uses an entry
+ * only if it includes that write.
  */
 @NullMarked
 final class RecentRecords {
@@ -50,7 +50,7 @@ final class RecentRecords {
         };
     }
 
-    /** The number of the last finished write. Read it before opening the snapshot that it stands for. */
+    /** The number of the last finished write. Read it before you open a snapshot. */
     long version() {
         return finished;
     }

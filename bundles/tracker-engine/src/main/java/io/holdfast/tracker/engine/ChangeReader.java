@@ -40,7 +40,7 @@ final class ChangeReader {
     private static final int PIECE = 1024;
     private static final int PINS_AT_ONCE = 16;
     private static final long LOOK_MILLIS = 1000;
-    /** About 4 MB of heap, and two seconds of single pins at full speed. Beyond it, the reader looks the changes up in the State. */
+    /** Takes about 4 MB of heap. Beyond this limit, the reader clears the map and reads the pins from the State. */
     private static final int MOST_CALLS = 32_768;
 
     private final QueueTracker tracker;
@@ -259,7 +259,7 @@ final class ChangeReader {
         lastEnd = tracker.state.get(State::lastChange).orElse(null);
         boolean known = to == null || read(to);
         if (to != null && to.equals(lastEnd)) {
-            // all changes are read, so what is left would never be asked for
+            // the reader has read all changes, so it no longer needs these counts
             calls.clear();
         }
         checkFeed();

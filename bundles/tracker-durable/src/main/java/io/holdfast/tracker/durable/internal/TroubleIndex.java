@@ -12,9 +12,11 @@ import org.jspecify.annotations.Nullable;
 /** The statuses of all stored entries that are not steady, while there are few. It saves a read and a deletion for most changes. */
 @NullMarked
 final class TroubleIndex {
-    /** Well below the maximum, so that it is not loaded and dropped in turns. */
+    /** The index loads only below this size. The gap to the maximum prevents repeated reloads. */
     static final int MAX_LOADED = 2048;
     static final int MAX_ENTRIES = 8 * MAX_LOADED;
+    /** The index leaves out longer CIDs, so that its memory is bounded. */
+    private static final int MAX_CID_BYTES = 128;
 
     private @Nullable Map<Cid, TrackerStatus> statuses;
 
@@ -25,8 +27,12 @@ final class TroubleIndex {
     /** @param all every entry that is not steady */
     void load(List<Item> all) {
         Map<Cid, TrackerStatus> loaded = new HashMap<>();
-        all.forEach(item -> loaded.put(item.cid(), item.entry().status()));
+        all.stream().filter(item -> isIndexed(item.cid())).forEach(item -> loaded.put(item.cid(), item.entry().status()));
         statuses = loaded;
+    }
+
+    private static boolean isIndexed(Cid cid) {
+        return cid.size() <= MAX_CID_BYTES;
     }
 
     void drop() {
@@ -35,10 +41,10 @@ final class TroubleIndex {
 
     /** False only if the store certainly has no such entry. */
     boolean mayHave(Cid cid) {
-        return statuses == null || statuses.containsKey(cid);
+        return statuses == null || !isIndexed(cid) || statuses.containsKey(cid);
     }
 
-    /** Null if the store has no such entry, or if the index is not loaded. */
+    /** Null if the store has no such entry, or if the index does not know. */
     @Nullable
     TrackerStatus get(Cid cid) {
         return statuses == null ? null : statuses.get(cid);
@@ -46,7 +52,7 @@ final class TroubleIndex {
 
     /** @param entry null if the CID's entry was removed */
     void written(Cid cid, @Nullable StoredStatus entry) {
-        if (statuses == null) {
+        if (statuses == null || !isIndexed(cid)) {
             return;
         }
         if (entry == null || entry.isSteady()) {
