@@ -21,21 +21,25 @@ public final class Router {
     private record Route(String method, String[] pattern, Handler handler) {
         /** The values of the pattern's variables; null when the path is another. */
         List<String> match(String path) {
-            List<String> values = new ArrayList<>(2);
+            List<String> values = List.of();
             int at = 0;
             for (String part : pattern) {
                 if (at >= path.length() || path.charAt(at) != '/') {
                     return null;
                 }
-                int end = part.equals("{path}") ? path.length() : path.indexOf('/', at + 1);
-                String segment = path.substring(at + 1, end < 0 ? path.length() : end);
-                if (!accepts(part, segment)) {
+                int slash = part.equals("{path}") ? -1 : path.indexOf('/', at + 1);
+                int end = slash < 0 ? path.length() : slash;
+                if (part.startsWith("{")) {
+                    String segment = path.substring(at + 1, end);
+                    if (!accepts(part, segment)) {
+                        return null;
+                    }
+                    values = new ArrayList<>(values);
+                    values.add(segment);
+                } else if (part.length() != end - at - 1 || !path.startsWith(part, at + 1)) {
                     return null;
                 }
-                if (part.startsWith("{")) {
-                    values.add(segment);
-                }
-                at = end < 0 ? path.length() : end;
+                at = end;
             }
             return at == path.length() ? values : null;
         }
@@ -44,7 +48,7 @@ public final class Router {
             return switch (part) {
                 case "{keyType}" -> segment.equals("ipfs") || segment.equals("ipns") || segment.equals("ipld");
                 case "{path}" -> true;
-                default -> part.startsWith("{") ? !segment.isEmpty() : part.equals(segment);
+                default -> !segment.isEmpty();
             };
         }
     }
@@ -126,6 +130,9 @@ public final class Router {
 
     /** The path without empty segments, {@code .} and {@code ..}. */
     public static String clean(String path) {
+        if (path.startsWith("/") && !path.endsWith("/") && !path.contains("//") && !path.contains("/.")) {
+            return path;
+        }
         List<String> kept = new ArrayList<>();
         for (String segment : path.split("/")) {
             if (segment.equals("..")) {

@@ -3,10 +3,10 @@ package io.holdfast.spi.claim;
 import io.holdfast.model.Cid;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinProto;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,19 +19,21 @@ import org.jspecify.annotations.Nullable;
 final class FieldWriter {
     static final int ABSENT = -1;
 
-    private final ByteArrayOutputStream out = new ByteArrayOutputStream(192);
+    private ByteBuffer out = ByteBuffer.allocate(64);
 
     FieldWriter tag(int tag) {
-        out.write(tag);
+        room(1).put((byte) tag);
         return this;
     }
 
     FieldWriter count(int count) {
-        return raw(ByteBuffer.allocate(Integer.BYTES).putInt(count).array());
+        room(Integer.BYTES).putInt(count);
+        return this;
     }
 
     FieldWriter number(long number) {
-        return raw(ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+        room(Long.BYTES).putLong(number);
+        return this;
     }
 
     FieldWriter time(Instant time) {
@@ -39,7 +41,7 @@ final class FieldWriter {
     }
 
     FieldWriter raw(byte[] bytes) {
-        out.writeBytes(bytes);
+        room(bytes.length).put(bytes);
         return this;
     }
 
@@ -83,6 +85,13 @@ final class FieldWriter {
     }
 
     byte[] toBytes() {
-        return out.toByteArray();
+        return Arrays.copyOf(out.array(), out.position());
+    }
+
+    private ByteBuffer room(int bytes) {
+        if (out.remaining() < bytes) {
+            out = ByteBuffer.allocate(2 * out.capacity() + bytes).put(out.flip());
+        }
+        return out;
     }
 }

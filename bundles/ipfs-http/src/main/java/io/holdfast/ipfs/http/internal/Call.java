@@ -47,14 +47,18 @@ final class Call implements ResponseParser.Sink {
     record Request(String path, String type, List<ByteBuffer> body, GrowingBody rest, CallKind kind, boolean stream, Duration limit) {
         /** The bytes to send to a daemon of this {@code Host}. */
         ByteBuffer[] onWire(String authority, Authorization authorization) {
-            long length = body.stream().mapToLong(ByteBuffer::remaining).sum();
-            String head = "POST /api/v0/" + path + " HTTP/1.1\r\nHost: " + authority + "\r\nUser-Agent: holdfast\r\n"
-                    + (rest == null ? "Content-Length: " + length : "Transfer-Encoding: chunked")
-                    + (awaitsContinue() ? "\r\nExpect: 100-continue" : "")
-                    + (authorization.value().isEmpty() ? "" : "\r\nAuthorization: " + authorization.value())
-                    + (type == null ? "" : "\r\nContent-Type: " + type) + "\r\n\r\n";
+            long length = 0;
+            for (ByteBuffer piece : body) {
+                length += piece.remaining();
+            }
+            StringBuilder head = new StringBuilder(path.length() + 128).append("POST /api/v0/").append(path).append(" HTTP/1.1\r\nHost: ")
+                    .append(authority).append("\r\nUser-Agent: holdfast\r\n")
+                    .append(rest == null ? "Content-Length: " + length : "Transfer-Encoding: chunked")
+                    .append(awaitsContinue() ? "\r\nExpect: 100-continue" : "")
+                    .append(authorization.value().isEmpty() ? "" : "\r\nAuthorization: " + authorization.value())
+                    .append(type == null ? "" : "\r\nContent-Type: " + type).append("\r\n\r\n");
             ByteBuffer[] all = new ByteBuffer[1 + body.size()];
-            all[0] = ByteBuffer.wrap(head.getBytes(StandardCharsets.ISO_8859_1));
+            all[0] = ByteBuffer.wrap(head.toString().getBytes(StandardCharsets.ISO_8859_1));
             for (int i = 1; i < all.length; i++) {
                 all[i] = body.get(i - 1).duplicate();
             }
