@@ -36,6 +36,7 @@ public final class Exchange {
     /** Bytes of the body, for the access log. */
     public volatile long sent;
     private boolean headed;
+    private volatile boolean hasTrailers;
     private volatile LongConsumer budget;
     private volatile long reserved;
 
@@ -209,7 +210,10 @@ public final class Exchange {
                 done.complete(null);
             } else {
                 reserveOutput(body.length);
-                response.setContentLength(body.length);
+                // only a chunked answer can have trailers
+                if (!hasTrailers) {
+                    response.setContentLength(body.length);
+                }
                 finishWith(output().write(body));
             }
         } catch (ClusterException.NotReady busy) {
@@ -278,6 +282,7 @@ public final class Exchange {
     public void trailers(java.util.function.Supplier<Map<String, String>> trailers) {
         if (request.getProtocol().equals("HTTP/1.1")) {
             response.setTrailerFields(trailers);
+            hasTrailers = true;
         }
     }
 }

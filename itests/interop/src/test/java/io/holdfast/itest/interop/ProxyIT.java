@@ -9,6 +9,8 @@ import io.holdfast.itest.RunningNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -91,6 +93,23 @@ class ProxyIT {
         String other = ipfs("add", "-Q", "--pin=false", Files.writeString(folder.resolve("other"), "other").toString()).strip();
         assertThat(ipfs("pin", "update", root, other)).contains(root, other);
         assertThat(node.get("/allocations/" + root).statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void theClientPinsAListFromItsInputAndImportsACar() throws Exception {
+        List<String> cids = new ArrayList<>();
+        for (String name : List.of("one", "two", "three", "four")) {
+            cids.add(kubo.ipfs("add", "-Q", "--pin=false", Files.writeString(folder.resolve(name), name).toString()).text().strip());
+        }
+        Path list = Files.writeString(folder.resolve("cids.txt"), "\uFEFF" + String.join("\r\n", cids.subList(0, 3)) + "\r\n\r\n");
+        String script = "\"$0\" --api \"$1\" pin add < \"$2\" && \"$0\" --api \"$1\" dag export \"$3\" > \"$2.car\"";
+        Peers.Output output = Peers.run(Map.of("IPFS_PATH", folder.resolve("none").toString()), BOUND,
+                List.of("sh", "-c", script, Peers.program("ipfs"), proxy, list.toString(), cids.get(3)));
+        assertThat(output.status()).as(output.text()).isZero();
+        assertThat(ipfs("dag", "import", list + ".car")).contains("Pinned root", cids.get(3));
+        for (String cid : cids) {
+            assertThat(node.get("/allocations/" + cid).statusCode()).as(cid).isEqualTo(200);
+        }
     }
 
     @Test

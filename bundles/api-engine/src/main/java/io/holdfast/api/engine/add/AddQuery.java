@@ -14,9 +14,21 @@ import java.util.Locale;
  * @param stream    whether lines are sent as they come, rather than one array at the end
  * @param keepsMode whether the entries keep their modes
  * @param keepsTime whether the entries keep the times when they were modified
- * @param rootOnly  whether only the last line is sent: a browser reads nothing until it has sent everything
+ * @param output    which lines are sent
  */
-public record AddQuery(AddParams params, boolean stream, boolean keepsMode, boolean keepsTime, boolean rootOnly) {
+public record AddQuery(AddParams params, boolean stream, boolean keepsMode, boolean keepsTime, Output output) {
+    /** The lines that the client gets. */
+    public enum Output {
+        ALL,
+        /** Only the last line, because a browser reads nothing until it has sent everything. */
+        ROOT, NONE
+    }
+
+    /** The same add without any output. */
+    public AddQuery silent() {
+        return new AddQuery(params, stream, keepsMode, keepsTime, Output.NONE);
+    }
+
     /** @throws ClusterException.Invalid for the first parameter that cannot be read */
     public static AddQuery parse(Query q, Clock clock) {
         return parse(q, clock, false);
@@ -53,7 +65,7 @@ public record AddQuery(AddParams params, boolean stream, boolean keepsMode, bool
                 hasRawLeaves, q.bool("wrap-with-directory", false), q.bool("shard", false),
                 q.bool("progress", false), q.bool("local", false), noCopy, q.bool("no-pin", false),
                 q.bool("only-hash", false), dag(q), pinEach);
-        return new AddQuery(params, stream, keepsMode, keepsTime, q.bool("root-only", false));
+        return new AddQuery(params, stream, keepsMode, keepsTime, q.bool("root-only", false) ? Output.ROOT : Output.ALL);
     }
 
     private static DagOptions dag(Query q) {

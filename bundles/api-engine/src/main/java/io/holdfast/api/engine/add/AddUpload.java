@@ -70,7 +70,7 @@ public final class AddUpload implements ReadListener {
     /** @throws ClusterException when the cluster refuses the parameters or the node is busy; nothing has been read then */
     public void start(Cluster cluster) {
         exchange.reserve(cost.of(expectedBytes));
-        adder = cluster.add(query.params(), query.rootOnly() ? line -> heldLine = line : answer::line);
+        adder = cluster.add(query.params(), this::report);
         adder.paceOutput(() -> answer.pending() > MAX_PENDING ? answer.taken() : NOTHING);
         exchange.done.whenComplete((r, e) -> adder.close());
         try {
@@ -80,6 +80,14 @@ public final class AddUpload implements ReadListener {
             in.setReadListener(this);
         } catch (IOException e) {
             exchange.done.completeExceptionally(e);
+        }
+    }
+
+    private void report(AddedOutput line) {
+        if (query.output() == AddQuery.Output.ALL) {
+            answer.line(line);
+        } else if (query.output() == AddQuery.Output.ROOT) {
+            heldLine = line;
         }
     }
 

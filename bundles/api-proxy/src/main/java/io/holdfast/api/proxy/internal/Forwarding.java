@@ -2,6 +2,7 @@ package io.holdfast.api.proxy.internal;
 
 import io.holdfast.api.engine.Exchange;
 import io.holdfast.api.engine.Failure;
+import io.holdfast.api.proxy.internal.command.CommandRunner;
 import io.holdfast.model.ClusterException;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
@@ -79,7 +80,7 @@ final class Forwarding implements ReadListener {
             }
         });
         exchange.endWithClient();
-        if (from.getContentLengthLong() > 0 || from.getHeader("Transfer-Encoding") != null) {
+        if (CommandRunner.hasBody(exchange)) {
             request.body(body);
             try {
                 from.getInputStream().setReadListener(this);

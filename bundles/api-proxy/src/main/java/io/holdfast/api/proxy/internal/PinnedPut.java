@@ -5,7 +5,6 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.holdfast.api.engine.Exchange;
 import io.holdfast.api.engine.Failure;
 import io.holdfast.api.engine.StreamAnswer;
-import io.holdfast.api.engine.Texts;
 import io.holdfast.model.Cid;
 import io.holdfast.model.Pin;
 import io.holdfast.model.PinOptions;
@@ -15,13 +14,15 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.jetty.http.HttpFields;
 import org.jspecify.annotations.Nullable;
 
-/** Pins what the daemon says it has stored ({@code block/put}, {@code dag/put}), and gives its answer to the client then. */
+/**
+ * Pins what kubo has stored for {@code block/put}, {@code dag/put} or {@code dag/import}. The client gets kubo's answer after that, so each
+ * error has a status code.
+ */
 final class PinnedPut implements Forwarding.Receiver {
     /** Of the daemon's answer: about ten thousand blocks. */
     private static final int MOST = 1 << 20;
@@ -41,6 +42,8 @@ final class PinnedPut implements Forwarding.Receiver {
     @Override
     public void head(int given, HttpFields headers) {
         status = given;
+        headers.stream().filter(field -> field.getLowerCaseName().startsWith("access-control-") || field.is("X-Chunked-Output"))
+                .forEach(field -> exchange.response.addHeader(field.getName(), field.getValue()));
     }
 
     @Override
@@ -64,26 +67,34 @@ final class PinnedPut implements Forwarding.Receiver {
             for (Cid cid : cids(answer.toByteArray())) {
                 pins.add(cluster.pin(Pin.of(cid, PinOptions.DEFAULT)).toCompletableFuture());
             }
+            String kuboError = trailers == null ? null : trailers.get(StreamAnswer.TRAILER);
             CompletableFuture.allOf(pins.toArray(CompletableFuture[]::new)).whenComplete((v, e) -> {
                 if (e != null) {
-                    String reason = Texts.headerValue(Failure.of(e).message());
-                    exchange.response.setHeader("Trailer", StreamAnswer.TRAILER);
-                    exchange.trailers(() -> Map.of(StreamAnswer.TRAILER, reason));
+                    exchange.error(e);
+                } else if (kuboError != null && !kuboError.isEmpty()) {
+                    exchange.error(new Failure(500, kuboError, 0));
+                } else if (!exchange.done.isDone()) {
+                    exchange.json(200, answer.toByteArray());
                 }
-                exchange.json(200, answer.toByteArray());
             });
         } catch (IOException | IllegalArgumentException e) {
             exchange.error(new Failure(500, "the daemon's answer cannot be read: " + e.getMessage(), 0));
         }
     }
 
-    /** {@code {"Key":"<cid>",…}} of a block, {@code {"Cid":{"/":"<cid>"}}} of a node, one after another. */
+    /**
+     * Finds the CIDs in lines of three forms: {@code {"Key":"<cid>"}} for a block, {@code {"Cid":{"/":"<cid>"}}} for a node, and
+     * {@code {"Root":{"Cid":{"/":"<cid>"},"PinErrorMsg":""}}} for the root of a CAR. Leaves out the roots that kubo could not pin.
+     */
     private static List<Cid> cids(byte[] json) throws IOException {
         List<Cid> cids = new ArrayList<>();
         try (JsonParser p = Json.FACTORY.createParser(json)) {
             for (JsonToken token = p.nextToken(); token != null; token = p.nextToken()) {
-                if (token == JsonToken.VALUE_STRING && ("Key".equals(p.currentName()) || "/".equals(p.currentName()))) {
+                String field = token == JsonToken.VALUE_STRING ? p.currentName() : null;
+                if ("Key".equals(field) || "/".equals(field)) {
                     cids.add(Cid.parse(p.getText()));
+                } else if ("PinErrorMsg".equals(field) && !p.getText().isEmpty() && !cids.isEmpty()) {
+                    cids.remove(cids.size() - 1);
                 }
             }
         }

@@ -21,7 +21,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -267,5 +269,68 @@ class ProxyApiTest {
         Answer put = RawHttp.post(front.address(), "/api/v0/block/put?pin=true", "multipart/form-data; boundary=x", new byte[5]);
         assertThat(put.body()).contains(ONE, OTHER);
         assertThat(cluster.pins).hasSize(2);
+    }
+
+    @Test
+    void anErrorAfterTheFirstBlockReachesTheClient() throws Exception {
+        daemon.always("block/put", call -> {
+            call.chunk("{\"Key\":\"" + ONE + "\",\"Size\":1}\n");
+            call.end("the second block is too large");
+        });
+        Answer put = postLines("block/put?pin", "");
+        assertThat(put.status()).isEqualTo(500);
+        assertThat(put.body()).contains("the second block is too large");
+        assertThat(cluster.pins).containsOnlyKeys(Cid.parse(ONE));
+    }
+
+    @Test
+    void anImportPinsOnlyTheRootsThatKuboCouldPin() throws Exception {
+        String root = "{\"Root\":{\"Cid\":{\"/\":\"%s\"},\"PinErrorMsg\":\"%s\"}}\n";
+        daemon.always("dag/import", call -> call.answer(200, root.formatted(ONE, "a block is missing") + root.formatted(OTHER, "")));
+        assertThat(postLines("dag/import", "").body()).contains("a block is missing");
+        assertThat(cluster.pins).containsOnlyKeys(Cid.parse(OTHER));
+        cluster.failure = new ClusterException.Refused("no room");
+        assertThat(postLines("dag/import", "").status()).isEqualTo(500);
+    }
+
+    private Answer postLines(String command, String lines) throws Exception {
+        return postBody(command, "--x\r\nContent-Disposition: form-data; name=\"file\"\r\n\r\n" + lines + "\r\n--x--\r\n");
+    }
+
+    private Answer postBody(String command, String body) throws Exception {
+        return RawHttp.post(front.address(), "/api/v0/" + command, "multipart/form-data; boundary=x",
+                body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void pinsALongListFromTheBody() throws Exception {
+        List<String> cids = IntStream.range(0, 5000).mapToObj(n -> Cid.ofRaw(("" + n).getBytes(StandardCharsets.UTF_8)) + "").toList();
+        assertThat(postLines("pin/add?arg=" + ONE, String.join("\r\n", cids) + "\n\n").body()).contains(ONE, cids.get(4999));
+        assertThat(cluster.pins).hasSize(5001);
+        assertThat(postLines("pin/rm", String.join("\r", cids)).status()).isEqualTo(200);
+        assertThat(cluster.pins).containsOnlyKeys(Cid.parse(ONE));
+    }
+
+    @Test
+    void aBadListChangesNothing() throws Exception {
+        assertThat(postBody("pin/add", "--x\r\n\r\n" + ONE + "\n" + OTHER).body()).contains("cut off");
+        assertThat(postLines("pin/add", ONE + "\n" + "x".repeat(100_000)).body()).contains("argument 2 is longer than 4096 bytes");
+        assertThat(postLines("pin/add", ONE + "\n" + "x\n".repeat(100_000)).body()).contains("more than 100000 arguments");
+        assertThat(postLines("pin/add", ONE + "\r\n--x\r\n\r\n" + OTHER).body()).contains("a second part");
+        assertThat(cluster.pins).isEmpty();
+    }
+
+    @Test
+    void theTimeoutEndsALookup() throws Exception {
+        CompletableFuture<Cid> lookup = new CompletableFuture<>();
+        cluster.lookup = lookup;
+        assertThat(post("pin/add?timeout=10ms&arg=/ipns/example.com").body()).contains("context deadline exceeded");
+        assertThat(lookup).isCancelled();
+        assertThat(post("pin/add?timeout=soon&arg=" + ONE).body()).contains("timeout: found 'soon'");
+    }
+
+    @Test
+    void removingWhatIsNotPinnedGivesTheMessageThatClientsExpect() throws Exception {
+        assertThat(post("pin/rm?arg=" + ONE).body()).contains("\"Message\":\"not pinned or pinned indirectly\"");
     }
 }
