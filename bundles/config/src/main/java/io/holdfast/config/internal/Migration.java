@@ -137,10 +137,17 @@ public final class Migration {
     private void raft(Settings settings, boolean joins, boolean plans) throws IOException {
         String name = Objects.requireNonNullElse(settings.text(Schema.RAFT, "data_folder"), "");
         GoRaftFolder raft = new GoRaftFolder(old.resolve(name.isEmpty() ? "raft" : name));
-        if (!raft.isThere()) {
+        if (raft.isThere()) {
+            copyPins(raft, joins, plans);
+        } else {
             out.println("  it has no raft log, so there is no pinset to take along");
-            return;
         }
+        if (found == 0 && !joins) {
+            raft.requireNoBackup();
+        }
+    }
+
+    private void copyPins(GoRaftFolder raft, boolean joins, boolean plans) throws IOException {
         try (OutputStream pins =
                 joins || plans ? OutputStream.nullOutputStream() : new BufferedOutputStream(Files.newOutputStream(pins(folder)))) {
             GoRaftFolder.Last last = raft.read(pin -> {

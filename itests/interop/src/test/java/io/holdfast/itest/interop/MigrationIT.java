@@ -10,6 +10,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -106,10 +107,29 @@ class MigrationIT {
         }
     }
 
+    @Test
+    void thePinsOfAnImportAndOfABackupAreNotLeftBehind() throws Exception {
+        Path old = old("old");
+        Path pins = Files.writeString(folder.resolve("pins.json"), """
+                {"cid":"%s","type":"pin","max_depth":-1,"replication_factor_min":-1,"replication_factor_max":-1}
+                """.formatted(PINNED));
+        Map<String, String> env = Map.of("IPFS_CLUSTER_PATH", old.toString());
+        Peers.Output imported = Peers.run(env, "ipfs-cluster-service", "state", "import", "--force", pins.toString());
+        assertThat(imported.status()).as(imported.text()).isZero();
+        // the same cleanup as when a peer leaves
+        assertThat(Peers.run(env, "ipfs-cluster-service", "state", "cleanup", "--force").status()).isZero();
+        Path data = folder.resolve("new");
+        Distribution.Result refused = distribution.run(data, Map.of(), "migrate", old.toString());
+        assertThat(refused.status()).as(refused.output()).isNotZero();
+        assertThat(refused.output()).contains(old.resolve("raft.old.0").toString());
+        Files.move(old.resolve("raft.old.0"), old.resolve("raft"));
+        assertThat(distribution.run(data, Map.of(), "migrate", old.toString()).output()).contains("checked: 1 pins");
+    }
+
     /** That of the first peer: a cluster's peers have the same. */
     private static String secret(RunningNode node) throws Exception {
         Matcher secret =
-                Pattern.compile("\"secret\": \"([^\"]*)\"").matcher(java.nio.file.Files.readString(node.data().resolve("service.json")));
+                Pattern.compile("\"secret\": \"([^\"]*)\"").matcher(Files.readString(node.data().resolve("service.json")));
         return secret.find() ? secret.group(1) : "";
     }
 }

@@ -51,8 +51,22 @@ public final class GoRaftFolder {
         }
     }
 
-    public boolean isThere() {
-        return Files.exists(folder.resolve(LOG));
+    /** Whether it has a log or a snapshot. After {@code state import}, it has only a snapshot. */
+    public boolean isThere() throws IOException {
+        return Files.exists(folder.resolve(LOG)) || latest() != null;
+    }
+
+    /**
+     * Refuses a folder without pins whose last backup may have them. A peer makes that backup when it leaves its cluster. Source:
+     * ipfs-cluster 1.1.6, raft.go, CleanupRaft.
+     */
+    public void requireNoBackup() throws IOException {
+        Path backup = folder.resolveSibling(folder.getFileName() + ".old.0");
+        if (Files.isDirectory(backup)) {
+            throw new IOException(folder + ": found no pins, but the backup " + backup + ", which a peer makes when it leaves its cluster."
+                    + " To migrate its pins, put it in the place of " + folder.getFileName()
+                    + ". To get the pins from a migrated peer, use --join. To start without pins, move it elsewhere");
+        }
     }
 
     /** Gives all pins, each once, in no order. */
@@ -60,17 +74,8 @@ public final class GoRaftFolder {
         Snapshot snapshot = latest();
         long[] last = snapshot == null ? new long[2] : new long[] {snapshot.term, snapshot.index};
         Map<Cid, Optional<Pin>> changed = new LinkedHashMap<>();
-        try (BoltFile log = new BoltFile(folder.resolve(LOG))) {
-            log.read("logs", (key, value) -> {
-                long index = ByteBuffer.wrap(key).getLong();
-                if (index > last[1]) {
-                    if (index != last[1] + 1) {
-                        throw new IOException(folder.resolve(LOG) + ": found change " + index + ", expected change " + (last[1] + 1));
-                    }
-                    last[0] = entry(index, value, changed);
-                    last[1] = index;
-                }
-            });
+        if (Files.exists(folder.resolve(LOG))) {
+            readLog(last, changed);
         }
         if (snapshot != null) {
             long checksum = SnapshotPins.read(snapshot.file, pin -> {
@@ -85,6 +90,22 @@ public final class GoRaftFolder {
         }
         changed.values().forEach(pin -> pin.ifPresent(to));
         return new Last(last[0], last[1]);
+    }
+
+    /** @param last the term and index to continue after; gets those of the last entry */
+    private void readLog(long[] last, Map<Cid, Optional<Pin>> changed) throws IOException {
+        try (BoltFile log = new BoltFile(folder.resolve(LOG))) {
+            log.read("logs", (key, value) -> {
+                long index = ByteBuffer.wrap(key).getLong();
+                if (index > last[1]) {
+                    if (index != last[1] + 1) {
+                        throw new IOException(folder.resolve(LOG) + ": found change " + index + ", expected change " + (last[1] + 1));
+                    }
+                    last[0] = entry(index, value, changed);
+                    last[1] = index;
+                }
+            });
+        }
     }
 
     /** Notes what this entry changes, and gives its term. */

@@ -69,6 +69,13 @@ class GoRaftFolderTest {
     }
 
     @Test
+    void readsASnapshotWithoutALog() throws IOException {
+        Files.delete(folder.resolve("raft.db"));
+        assertThat(new GoRaftFolder(folder).isThere()).isTrue();
+        assertThat(pins()).extracting(Pin::cid).contains(cid(0), cid(5)).doesNotContain(cid(69));
+    }
+
+    @Test
     void refusesADamagedSnapshot() throws IOException {
         Path state = file(folder, "state.bin");
         byte[] bytes = Files.readAllBytes(state);
