@@ -10,6 +10,7 @@ import io.holdfast.model.json.Json;
 import io.holdfast.spi.request.PinRequest;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,7 @@ final class PinBody {
         if (wanted == null) {
             throw new IllegalArgumentException("cid: found none, expected the CID to pin");
         }
-        return PinRequest.create(wanted, name, List.copyOf(origins), meta, now);
+        return PinRequest.create(wanted, name, keptOrigins(), meta, now);
     }
 
     /** Checks the length, in characters. */
@@ -75,9 +76,17 @@ final class PinBody {
         while (from.nextToken() != JsonToken.END_ARRAY) {
             origins.add(Multiaddr.parse(text(from, "origins")));
         }
-        if (origins.size() > MOST_ORIGINS) {
-            throw new IllegalArgumentException("origins: found " + origins.size() + ", expected at most " + MOST_ORIGINS);
-        }
+    }
+
+    /** Kubo sends all its addresses, which may be more than the specification allows. Loopback addresses are dropped first. */
+    private List<Multiaddr> keptOrigins() {
+        return origins.size() <= MOST_ORIGINS ? List.copyOf(origins)
+                : origins.stream().sorted(Comparator.comparing(PinBody::isLoopback)).limit(MOST_ORIGINS).toList();
+    }
+
+    private static boolean isLoopback(Multiaddr address) {
+        String text = address.toString();
+        return text.startsWith("/ip4/127.") || text.startsWith("/ip6/::1/");
     }
 
     /** An object of texts; the parser stands on its start. */

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What clients are answered, up to HTTP. */
@@ -84,6 +86,14 @@ class PinsvcAnswersTest {
         assertThat(text(one)).isEqualTo(status);
         cluster.requests.statuses.put(TestPins.cid(1), RequestStatus.PINNED);
         assertThat(text(get(list(Map.of())))).isEqualTo("{\"count\":1,\"results\":[" + status.replace("queued", "pinned") + "]}");
+    }
+
+    @Test
+    void tooManyOriginsLoseTheirLoopbackAddressesFirst() {
+        String origins = IntStream.range(0, 24).mapToObj(n -> "\"/ip4/" + (n < 4 ? "127.0.0.1" : "5.6.7.8") + "/tcp/" + (4000 + n) + "\"")
+                .collect(Collectors.joining(","));
+        String id = add("{\"cid\":\"" + CID + "\",\"origins\":[" + origins + "]}");
+        assertThat(text(get(answers.get(id)))).contains("/tcp/4004", "/tcp/4023").doesNotContain("/tcp/4000", "/tcp/4003");
     }
 
     @Test

@@ -40,7 +40,8 @@ final class RequestProgress {
         if (said.contains(TrackerStatus.PINNING)) {
             return RequestStatus.PINNING;
         }
-        return said.contains(TrackerStatus.PINNED) || said.contains(TrackerStatus.SHARDED) ? RequestStatus.PINNED : RequestStatus.FAILED;
+        // the allocated peers may not have applied the pin yet, or may be restarting
+        return said.contains(TrackerStatus.PINNED) || said.contains(TrackerStatus.SHARDED) ? RequestStatus.PINNED : RequestStatus.QUEUED;
     }
 
     private static Collection<PinInfoShort> peers(GlobalPinInfo info) {

@@ -114,6 +114,15 @@ class RequestsTest {
     }
 
     @Test
+    void aRequestThatNoPeerReportsOnIsQueued() {
+        String id = get(requests.add(request(1, "a"))).request().id();
+        for (TrackerStatus status : List.of(TrackerStatus.UNPINNED, TrackerStatus.REMOTE, TrackerStatus.CLUSTER_ERROR)) {
+            tracker.statuses.put(TestPins.cid(1), status);
+            assertThat(get(requests.get(id)).status()).as("%s", status).isEqualTo(RequestStatus.QUEUED);
+        }
+    }
+
+    @Test
     void aRequestForShardedContentFailsWithAShard() {
         CensusService census = new CensusService(TestNode.PEER, parts, Clock.systemUTC());
         core.addCensus(census);
