@@ -21,8 +21,9 @@ public final class IpfsCounts implements MetricSource {
     private final LongAdder addedBytes = new LongAdder();
     /** Since the list below was complete. */
     private final LongAdder pinnedSince = new LongAdder();
-    /** How many the last complete list had, less what had been counted by then; 0 until there was one, as in IPFS Cluster. */
+    /** How many the last complete list had, less what had been counted by then. */
     private volatile long listed;
+    private volatile boolean hasListed;
 
     /**
      * Counts this call of {@link IpfsConnector#pin}, but not what it pins: the connector tells that by {@link #changed}, since a call may
@@ -81,6 +82,7 @@ public final class IpfsCounts implements MetricSource {
                     sofar += batch.size();
                     if (batch.isEmpty()) {
                         listed = sofar - pinnedSince.sum();
+                        hasListed = true;
                     }
                     return batch;
                 });
@@ -95,7 +97,9 @@ public final class IpfsCounts implements MetricSource {
 
     @Override
     public void collect(MetricSink sink) {
-        sink.gauge("ipfscluster_pins_ipfs_pins", "Current number of items pinned on IPFS", Math.max(0, listed + pinnedSince.sum()));
+        if (hasListed) {
+            sink.gauge("ipfscluster_pins_ipfs_pins", "Current number of items pinned on IPFS", Math.max(0, listed + pinnedSince.sum()));
+        }
         sink.counter("ipfscluster_pins_pin_add", "Total number of IPFS pin requests", pins.sum());
         sink.counter("ipfscluster_pins_pin_add_errors", "Total number of failed pin requests", pinErrors.sum());
         sink.counter("ipfscluster_blocks_put", "Total number of blocks/put requests", puts.sum());
