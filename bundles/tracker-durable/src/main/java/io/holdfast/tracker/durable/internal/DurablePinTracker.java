@@ -74,7 +74,7 @@ public final class DurablePinTracker extends QueueTracker {
     @Activate
     public DurablePinTracker(@Reference Parts parts, @Reference Node node, @Reference OrderedStores stores, QueueLimits.Config limits,
             DaemonLimits.Config caution, RetryPolicy.Config retry) {
-        this(TrackerSetup.of(node, parts, limits, caution), stores, RetryPolicy.of(retry), 20_000, 5_000, node.started());
+        this(TrackerSetup.of(node, parts, limits, caution), stores, RetryPolicy.of(retry), 10_000, 5_000, node.started());
     }
 
     /**
