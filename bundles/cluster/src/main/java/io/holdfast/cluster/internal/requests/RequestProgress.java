@@ -40,8 +40,11 @@ final class RequestProgress {
         if (said.contains(TrackerStatus.PINNING)) {
             return RequestStatus.PINNING;
         }
-        // the allocated peers may not have applied the pin yet, or may be restarting
-        return said.contains(TrackerStatus.PINNED) || said.contains(TrackerStatus.SHARDED) ? RequestStatus.PINNED : RequestStatus.QUEUED;
+        if (said.contains(TrackerStatus.PINNED) || said.contains(TrackerStatus.SHARDED)) {
+            return RequestStatus.PINNED;
+        }
+        // if all peers answer and none reports on the pin, the allocated ones have not applied it yet
+        return said.contains(TrackerStatus.CLUSTER_ERROR) ? RequestStatus.FAILED : RequestStatus.QUEUED;
     }
 
     private static Collection<PinInfoShort> peers(GlobalPinInfo info) {

@@ -116,7 +116,7 @@ class RequestsTest {
     @Test
     void aRequestThatNoPeerReportsOnIsQueued() {
         String id = get(requests.add(request(1, "a"))).request().id();
-        for (TrackerStatus status : List.of(TrackerStatus.UNPINNED, TrackerStatus.REMOTE, TrackerStatus.CLUSTER_ERROR)) {
+        for (TrackerStatus status : List.of(TrackerStatus.UNPINNED, TrackerStatus.REMOTE)) {
             tracker.statuses.put(TestPins.cid(1), status);
             assertThat(get(requests.get(id)).status()).as("%s", status).isEqualTo(RequestStatus.QUEUED);
         }
