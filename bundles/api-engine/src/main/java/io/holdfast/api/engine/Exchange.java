@@ -51,6 +51,11 @@ public final class Exchange {
         this.errors = errors;
     }
 
+    /** Whether the request has a body. */
+    public boolean hasBody() {
+        return request.getContentLengthLong() > 0 || request.getHeader("Transfer-Encoding") != null;
+    }
+
     /** Has this run when the Api is to be let go before this request has ended. */
     public void whenLeaving(Runnable leave) {
         lasting.hold(this, leave);

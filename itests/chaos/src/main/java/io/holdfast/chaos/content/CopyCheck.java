@@ -102,8 +102,11 @@ final class CopyCheck {
 
     /** If a pin's links cannot be read, the embedded node keeps each block that may lie below them, and kubo collects nothing. */
     private static boolean isAnyUnreadable(Set<String> pins, ContentPeer peer) throws IOException {
+        if (!peer.hasKubo()) {
+            return !pins.isEmpty() && isAnyReportedByCollection(pins, peer);
+        }
         for (String cid : pins) {
-            if (peer.hasKubo() ? isPinnedWithoutRoot(cid, peer) : isReportedByCollection(cid, peer)) {
+            if (isPinnedWithoutRoot(cid, peer)) {
                 return true;
             }
         }
@@ -115,8 +118,9 @@ final class CopyCheck {
                 .anyMatch(pin -> pin.path("Cid").asText().equals(cid));
     }
 
-    private static boolean isReportedByCollection(String cid, ContentPeer peer) throws IOException {
-        return Answers.json(peer.rest("POST", "/ipfs/gc?local=true")).toString().contains("of pin " + cid + " is missing or damaged");
+    private static boolean isAnyReportedByCollection(Set<String> pins, ContentPeer peer) throws IOException {
+        String report = Answers.json(peer.rest("POST", "/ipfs/gc?local=true")).toString();
+        return pins.stream().anyMatch(cid -> report.contains("of pin " + cid + " is missing or damaged"));
     }
 
     /** The blocks of the items that these roots and shards cover on this peer. */

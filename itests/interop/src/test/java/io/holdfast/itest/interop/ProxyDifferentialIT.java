@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,8 +46,9 @@ class ProxyDifferentialIT {
             entry("mhlen", List.of("-1")), entry("format", List.of("raw")), entry("store-codec", List.of("dag-json")),
             entry("input-codec", List.of("dag-json")));
     private static final List<String> FLAG_VALUES = List.of("", "False");
-    private static final Set<String> REFUSED = Set.of("encoding", "type", "to-files", "empty-dirs", "fscache", "mode", "mtime",
-            "mtime-nsecs", "fast-provide-dag", "fast-provide-wait", "offline", "local");
+    /** The only requests that the proxy may refuse: a command, then the long name and the value of an option. */
+    private static final Pattern REFUSED = Pattern.compile("\\S+ encoding=text|pin/ls type=indirect|pin/add (offline|local)=T?"
+            + "|(add|pin/add|pin/update) fast-provide-(dag|wait)=|add (to-files=.*|empty-dirs=False|fscache=|mode=420|mtime.*)");
     /** These also get the options that all commands share. */
     private static final Set<String> WITH_GLOBAL_OPTIONS = Set.of("add", "pin/add", "pin/ls", "block/put");
 
@@ -149,7 +151,8 @@ class ProxyDifferentialIT {
         for (JsonNode name : names) {
             for (String value : VALUES.getOrDefault(longName, name == names.get(0) ? FLAG_VALUES : List.of("T"))) {
                 String target = command + "?" + query + "&" + name.asText() + (value.isEmpty() ? "" : "=" + value);
-                compare(target, longName, request.parts().toArray(byte[][]::new));
+                compare(target, REFUSED.matcher(command + " " + longName + "=" + value).matches() ? longName : "",
+                        request.parts().toArray(byte[][]::new));
             }
         }
     }
@@ -217,11 +220,12 @@ class ProxyDifferentialIT {
         return command;
     }
 
+    /** @param option the option that the proxy may refuse; empty if it may refuse none */
     private void compare(String target, String option, byte[]... parts) throws Exception {
         reset(proxy);
         HttpResponse<byte[]> answer = proxy.post(target, parts);
         String text = new String(answer.body(), StandardCharsets.UTF_8);
-        if (answer.statusCode() == 400 && REFUSED.contains(option) && text.contains("\"Message\":\"" + option + ": found ")) {
+        if (answer.statusCode() == 400 && !option.isEmpty() && text.contains("\"Message\":\"" + option + ": found ")) {
             softly.assertThat(pins(proxy)).as("the pins after the refusal of %s", target).isEqualTo(baseline);
             return;
         }

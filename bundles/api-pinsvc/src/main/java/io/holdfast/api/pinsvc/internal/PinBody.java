@@ -78,15 +78,10 @@ final class PinBody {
         }
     }
 
-    /** Kubo sends all its addresses, which may be more than the specification allows. Loopback addresses are dropped first. */
+    /** Kubo sends all its addresses, which may be more than the specification allows. Local addresses are dropped first. */
     private List<Multiaddr> keptOrigins() {
         return origins.size() <= MOST_ORIGINS ? List.copyOf(origins)
-                : origins.stream().sorted(Comparator.comparing(PinBody::isLoopback)).limit(MOST_ORIGINS).toList();
-    }
-
-    private static boolean isLoopback(Multiaddr address) {
-        String text = address.toString();
-        return text.startsWith("/ip4/127.") || text.startsWith("/ip6/::1/");
+                : origins.stream().sorted(Comparator.comparing(Multiaddr::isLocal)).limit(MOST_ORIGINS).toList();
     }
 
     /** An object of texts; the parser stands on its start. */

@@ -2,7 +2,6 @@ package io.holdfast.api.proxy.internal;
 
 import io.holdfast.api.engine.Exchange;
 import io.holdfast.api.engine.Failure;
-import io.holdfast.api.proxy.internal.command.CommandRunner;
 import io.holdfast.model.ClusterException;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
@@ -80,7 +79,7 @@ final class Forwarding implements ReadListener {
             }
         });
         exchange.endWithClient();
-        if (CommandRunner.hasBody(exchange)) {
+        if (exchange.hasBody()) {
             request.body(body);
             try {
                 from.getInputStream().setReadListener(this);

@@ -57,15 +57,16 @@ public final class GoRaftFolder {
     }
 
     /**
-     * Refuses a folder without pins whose last backup may have them. A peer makes that backup when it leaves its cluster. Source:
-     * ipfs-cluster 1.1.6, raft.go, CleanupRaft.
+     * Fails if this folder has a backup. Call it if the folder has no pins: a peer that leaves its cluster moves them to the backup.
+     * Source: ipfs-cluster 1.1.6, raft.go, CleanupRaft.
      */
     public void requireNoBackup() throws IOException {
         Path backup = folder.resolveSibling(folder.getFileName() + ".old.0");
         if (Files.isDirectory(backup)) {
-            throw new IOException(folder + ": found no pins, but the backup " + backup + ", which a peer makes when it leaves its cluster."
-                    + " To migrate its pins, put it in the place of " + folder.getFileName()
-                    + ". To get the pins from a migrated peer, use --join. To start without pins, move it elsewhere");
+            throw new IOException(folder + ": found no pins, but there is a backup in " + backup
+                    + ". A peer moves its pins there when it leaves its cluster. To migrate them, rename the backup to "
+                    + folder.getFileName() + ". To get the pins from a migrated peer, use --join."
+                    + " To start without pins, move the backup away");
         }
     }
 

@@ -63,7 +63,7 @@ final class BodyArguments implements ReadListener {
      */
     static void read(Exchange exchange, Timer timer, List<String> first, Consumer<List<String>> command) {
         String type = exchange.request.getContentType();
-        if (type == null || !type.toLowerCase(Locale.ROOT).startsWith("multipart/form-data") || !CommandRunner.hasBody(exchange)) {
+        if (type == null || !type.toLowerCase(Locale.ROOT).startsWith("multipart/form-data") || !exchange.hasBody()) {
             run(exchange, first, command);
             return;
         }

@@ -46,7 +46,7 @@ public final class CommandRunner {
 
     /** Answers with an error before the body was read. A client that is still sending gets the message too. */
     public void refuse(Exchange exchange, ClusterException reason) {
-        if (hasBody(exchange)) {
+        if (exchange.hasBody()) {
             Discard.refuse(exchange, timer, reason);
         } else {
             exchange.error(reason);
@@ -56,9 +56,5 @@ public final class CommandRunner {
     /** Continues a listing that another Api has begun; false if the state is not that of a listing. */
     public static boolean resume(Exchange exchange, KuboRequest request, Map<String, Object> state) {
         return PinListing.resume(exchange, request, state);
-    }
-
-    public static boolean hasBody(Exchange exchange) {
-        return exchange.request.getContentLengthLong() > 0 || exchange.request.getHeader("Transfer-Encoding") != null;
     }
 }
